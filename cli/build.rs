@@ -59,7 +59,9 @@ fn manual(docs: &Path) -> Result<String> {
     println!("cargo::rerun-if-changed={}", summary.display());
     let mut pages = String::from("&[\n");
     for chapter in glassraft_manual::chapters(&fs::read_to_string(summary)?) {
-        let (file, title, path) = (&chapter.file, &chapter.title, docs.join(&chapter.file));
+        let file = &chapter.file;
+        let title = &chapter.title;
+        let path = docs.join(&chapter.file);
         writeln!(pages, "({file:?}, {title:?}, include_str!({path:?})),")?;
     }
     Ok(pages + "]")

@@ -91,7 +91,8 @@ fn main() -> Result<()> {
     let start = Arc::new(Barrier::new(PHONES));
     let phones: Vec<_> = (0..PHONES)
         .map(|number| {
-            let (address, start) = (class.phones.clone(), Arc::clone(&start));
+            let address = class.phones.clone();
+            let start = Arc::clone(&start);
             thread::spawn(move || vote(&address, number, &start))
         })
         .collect();

@@ -33,7 +33,8 @@ fn main() {
         )
     });
     let trial = many / 20_000;
-    let (trials_per_call, growth) = (timing.div_duration_f64(trial), many.div_duration_f64(few));
+    let trials_per_call = timing.div_duration_f64(trial);
+    let growth = many.div_duration_f64(few);
     println!("one call of `glassraft timing': {timing:.2?}");
     println!("one failover: {trial:.1?}, or 1/{trials_per_call:.0} of that");
     println!("ten times the trials: {growth:.1} times as long");

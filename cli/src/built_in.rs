@@ -104,7 +104,8 @@ impl Names {
         if !is_no_file(typed) {
             return error;
         }
-        let (name, noun) = (typed.to_string_lossy(), self.kinds[0].noun());
+        let name = typed.to_string_lossy();
+        let noun = self.kinds[0].noun();
         let advice = self.advice(typed).unwrap_or_else(|| {
             format!(
                 "`glassraft {} --list' lists the built-in {noun}s",

@@ -64,10 +64,8 @@ fn opener(matches: &ArgMatches) -> anyhow::Result<Opener> {
 /// # Errors
 /// The file cannot be read, or is no gradebook.
 pub(crate) fn read_export(path: &str, matches: &ArgMatches) -> anyhow::Result<Export> {
-    let (mut opener, bytes) = (
-        opener(matches)?,
-        read_file(Path::new(path)).map_err(Error::msg)?,
-    );
+    let mut opener = opener(matches)?;
+    let bytes = read_file(Path::new(path)).map_err(Error::msg)?;
     opener.add("", Ok(&bytes)).map_err(Error::msg)?;
     let opened: Vec<Document> = opener.finish().into_iter().map(for_core).collect();
     Export::read(bytes, &opened).map_err(|reason| anyhow!("{reason}"))

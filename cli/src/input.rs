@@ -269,7 +269,8 @@ impl<'a> Input<'a> {
     /// The input cannot be read, or has more than `most` bytes.
     pub(crate) fn bytes(self, most: u64) -> anyhow::Result<Vec<u8>> {
         let read = || {
-            let (size, mut bytes) = (self.size.unwrap_or(0), Vec::new());
+            let size = self.size.unwrap_or(0);
+            let mut bytes = Vec::new();
             check_size(size, most)?;
             bytes
                 .try_reserve_exact(size.try_into()?)

@@ -35,7 +35,8 @@ pub(crate) fn report(observer: &RunObserver) -> ExitCode {
             continue;
         };
         status = ExitCode::from(BROKEN);
-        let (name, at) = (promise.name(), at.0);
+        let name = promise.name();
+        let at = at.0;
         let _stderr_closed = writeln!(
             std::io::stderr(),
             "glassraft: {name} was {} by event {at}: {evidence}",

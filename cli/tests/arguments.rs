@@ -112,7 +112,8 @@ fn these_lines_succeed() {
         ),
     ] {
         let ended = run_in_folder(line.split(' '));
-        let (printed, errors) = (text(&ended.stdout), text(&ended.stderr));
+        let printed = text(&ended.stdout);
+        let errors = text(&ended.stderr);
         assert_eq!((ended.status.code(), &*errors), (Some(0), ""), "{line}");
         assert!(printed.contains(expected), "{line}: {printed}");
     }
@@ -199,7 +200,8 @@ fn these_lines_are_refused() {
         ("man oops", "there is no subcommand `oops'"),
     ] {
         let ended = run_in_folder(line.split(' '));
-        let (printed, errors) = (text(&ended.stdout), text(&ended.stderr));
+        let printed = text(&ended.stdout);
+        let errors = text(&ended.stderr);
         assert_eq!((ended.status.code(), &*printed), (Some(2), ""), "{line}");
         assert!(
             errors.starts_with("glassraft: ") && errors.contains(expected),

@@ -130,7 +130,8 @@ fn the_report_says_what_is_wrong_with_a_file() {
 
 #[test]
 fn the_size_of_a_data_directory_is_explained() {
-    let (folder, mut file) = (tempfile::tempdir().expect("a folder"), snapshot());
+    let folder = tempfile::tempdir().expect("a folder");
+    let mut file = snapshot();
     file.truncate(file.len() - 32);
     file.extend([0; 8192]);
     fs::create_dir_all(folder.path().join("etcd/member/snap")).expect("the folder can be written");

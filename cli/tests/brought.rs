@@ -176,7 +176,8 @@ fn a_finding_is_printed_although_its_file_cannot_be_written() {
         .current_dir(&folder)
         .output()
         .expect("the program starts");
-    let (finding, error) = (text(&printed.stdout), text(&printed.stderr));
+    let finding = text(&printed.stdout);
+    let error = text(&printed.stderr);
     assert!(
         finding.contains("was broken") && finding.contains("#modified-raft="),
         "{finding}"

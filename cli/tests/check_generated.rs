@@ -52,8 +52,10 @@ struct History {
 impl History {
     /// A correct history with this many different values. One write in `lossy` times out, and half of these happen.
     fn correct(random: &mut XorShift, length: u64, values: u64, lossy: u64) -> Self {
-        let (is_kv, overlap) = (random.roll(2) == 0, 1 + random.roll(20));
-        let (mut value, mut calls) = (String::new(), Vec::new());
+        let is_kv = random.roll(2) == 0;
+        let overlap = 1 + random.roll(20);
+        let mut value = String::new();
+        let mut calls = Vec::new();
         for number in 0..length {
             let [new, other] = [number % values, random.roll(values)].map(|n| {
                 if n == 1 {
@@ -76,7 +78,8 @@ impl History {
                 value = done.apply(&value).unwrap();
             }
             let at = 100 + 10 * number;
-            let (start, end) = (at - random.roll(overlap), at + random.roll(overlap));
+            let start = at - random.roll(overlap);
+            let end = at + random.roll(overlap);
             calls.push(Call {
                 start,
                 end,

@@ -107,10 +107,8 @@ fn strict_changes_the_status_but_not_the_output() {
         ("run nodes=1", 0),
         ("soak --seeds 0..1 --events 99", 0),
     ] {
-        let (plain, strict) = (
-            run(&folder, line),
-            run(&folder, &format!("{line} --strict")),
-        );
+        let plain = run(&folder, line);
+        let strict = run(&folder, &format!("{line} --strict"));
         assert_eq!(
             (plain.status.code(), strict.status.code()),
             (Some(0), Some(status)),

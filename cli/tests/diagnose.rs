@@ -96,7 +96,8 @@ fn a_summary_covers_several_files() {
     let file = tempfile::NamedTempFile::new().unwrap();
     let passing = ended(TRACE, false).replace("TestRejoin", "TestLucky");
     std::fs::write(&file, passing.repeat(18)).unwrap();
-    let (path, failing) = (file.path().to_str().unwrap(), ended(TRACE, true));
+    let path = file.path().to_str().unwrap();
+    let failing = ended(TRACE, true);
     let report = printed(&[path, "-"], failing.as_bytes(), 1);
     assert!(
         report.starts_with("Of 19 tests, 1 failed and 18 passed."),

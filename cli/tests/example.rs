@@ -28,7 +28,8 @@ impl Cluster {
             let (name, address) = line.split_once(' ').ok_or("no address")?;
             // The last address, that of the app, follows when the cluster has a leader.
             if let ("act", Some((page, token))) = (name, address.trim().split_once("?token=")) {
-                let (lab, token) = (format!("{page}lab"), token.to_owned());
+                let lab = format!("{page}lab");
+                let token = token.to_owned();
                 return Ok(Self {
                     process,
                     nodes,

@@ -59,7 +59,8 @@ fn correct_raft_has_no_violation() {
 #[test]
 fn a_violation_has_a_storyboard_and_a_link() {
     let options = ["--break", "forget-vote,keep-commit-index"];
-    let (found, report) = (answer(&options, 1), printed(&options, 1));
+    let found = answer(&options, 1);
+    let report = printed(&options, 1);
     assert_eq!(found["violation"], "Election Safety");
     assert!(report.contains("has forgotten its vote."), "{report}");
     assert_eq!(report.matches("now leads term 1.").count(), 2, "{report}");
@@ -104,7 +105,8 @@ fn a_goal_is_reached_or_ruled_out() {
             0,
         )
     };
-    let (possible, impossible) = (ask("1 - -"), ask("1 1 -; n1 leads term 1"));
+    let possible = ask("1 - -");
+    let impossible = ask("1 1 -; n1 leads term 1");
     assert_eq!(
         json!([possible["reached"], possible["violation"]]),
         json!([true, null])

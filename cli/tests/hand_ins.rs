@@ -48,7 +48,8 @@ fn names_keep_their_letters_in_tables_and_archives() {
             name,
         )
     };
-    let (chinese, japanese) = (b"\xcd\xf5\xd0\xa1\xc3\xf7", b"\x8eR\x93c\x91\xbe\x98Y");
+    let chinese = b"\xcd\xf5\xd0\xa1\xc3\xf7";
+    let japanese = b"\x8eR\x93c\x91\xbe\x98Y";
     for (bytes, name) in [
         (table(b"\x8a\xe1rka O\x92Neil C\x9cur"), "Šárka O’Neil Cœur"),
         (table(b"Ji\xf8\xed Dvo\xf8\xe1k"), "Jiří Dvořák"),
@@ -183,7 +184,8 @@ fn old_workbook(row: u16, column: u16) -> Vec<u8> {
             .concat();
         record(0x204, &[&head[..], &[0], value].concat())
     };
-    let (begin, end) = (|kind| record(0x809, &[0, 6, kind, 0]), record(0xa, &[]));
+    let begin = |kind| record(0x809, &[0, 6, kind, 0]);
+    let end = record(0xa, &[]);
     // The sheet `A` begins at byte 25.
     let globals = [
         begin(5),

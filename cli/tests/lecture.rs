@@ -9,10 +9,8 @@ const LECTURE: &str = "# Week 6\n\n## Lesson: lessons/mine.md (3 min)\n\n## Chan
 #[test]
 fn a_lecture_finds_the_lessons_beside_it_and_prints_its_timetable() {
     let folder = tempfile::tempdir().unwrap();
-    let (file, lessons) = (
-        folder.path().join("week-6.md"),
-        folder.path().join("lessons"),
-    );
+    let file = folder.path().join("week-6.md");
+    let lessons = folder.path().join("lessons");
     fs::write(&file, LECTURE).unwrap();
     fs::create_dir(&lessons).unwrap();
     let lesson = "---\ntitle: Mine\n---\n## A\n```console\nexpect no leader\n```\n";

@@ -94,7 +94,8 @@ fn undoing_restores_every_byte() {
 /// An edit made while the recorder was in place stays, even if the harness can no longer be recognised.
 #[test]
 fn undoing_keeps_later_edits() {
-    let (lab, expected) = (StandIn::copy(), StandIn::copy());
+    let lab = StandIn::copy();
+    let expected = StandIn::copy();
     lab.record(&[]);
     for each in [&lab, &expected] {
         each.edit(TESTER, "cleanup() {\n", "finish() {\n\tprintln()\n");
@@ -183,7 +184,8 @@ fn the_layout_of_2026_is_recognised() {
 #[test]
 fn an_earlier_recorder_is_renewed() {
     for arguments in [&[][..], &["--undo"]] {
-        let (lab, fresh) = (StandIn::copy(), StandIn::copy());
+        let lab = StandIn::copy();
+        let fresh = StandIn::copy();
         lab.edit(
             PERSISTER,
             "\treturn &",

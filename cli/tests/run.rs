@@ -169,7 +169,8 @@ fn a_violated_property_gives_status_1_and_a_message() {
         &["exec", "--nodes", "3", "--seed", "42"],
         LOSE_AN_ENTRY.as_bytes(),
     );
-    let (out, error) = (text(&output.stdout), text(&output.stderr));
+    let out = text(&output.stdout);
+    let error = text(&output.stderr);
     assert_eq!(output.status.code(), Some(1), "{out}{error}");
     assert!(
         out.contains("$ expect a promise is broken\n[exit 0]\n"),

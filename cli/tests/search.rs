@@ -74,10 +74,8 @@ fn missing_words_and_an_unknown_language_are_errors() {
 fn fragments() -> BTreeSet<String> {
     let mut all = BTreeSet::new();
     for lesson in built_in_scenes() {
-        let (source, scene) = (
-            SceneSource::BuiltIn(lesson),
-            Scene::parse(lesson.source).unwrap(),
-        );
+        let source = SceneSource::BuiltIn(lesson);
+        let scene = Scene::parse(lesson.source).unwrap();
         let whole = source.to_fragment().unwrap();
         if !source.is_for_several() {
             let pauses = scene.step_count() + scene.steps_with_question().count();

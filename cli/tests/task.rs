@@ -60,7 +60,8 @@ fn task_tries_a_solution() {
 
 #[test]
 fn task_check_reports_on_a_class() {
-    let (solved, open) = (handed_in("transfer n5"), handed_in("transfer n4"));
+    let solved = handed_in("transfer n5");
+    let open = handed_in("transfer n4");
     let class = format!("student 1 {solved}\nstudent 2 {open}\nstudent 3 {solved}\n");
     let report = "\
 Task: A crown for n5 (a-crown-for-n5, named by 3 of 3 links)

@@ -18,16 +18,15 @@ const ENTRIES_PER_TERM: usize = 50;
 /// A correct run in which the nodes take turns to lead, and replicate one entry at a time. Each request also repeats
 /// up to `repeated` entries that the follower already has.
 fn trace(bytes: usize, repeated: usize) -> String {
-    let (mut text, mut id, mut log) = (
-        format!("{{\"ev\":\"begin\",\"nodes\":{NODES}}}\n"),
-        0,
-        Vec::new(),
-    );
+    let mut text = format!("{{\"ev\":\"begin\",\"nodes\":{NODES}}}\n");
+    let mut id = 0;
+    let mut log = Vec::new();
     let mut terms = vec![0];
     for term in 1.. {
         let leader = term % NODES;
         for round in 0..=ENTRIES_PER_TERM {
-            let (kept, first) = (log.len(), log.len().saturating_sub(repeated));
+            let kept = log.len();
+            let first = log.len().saturating_sub(repeated);
             let (rpc, args, result) = if round == 0 {
                 (
                     "RequestVote",
@@ -105,7 +104,8 @@ fn diagnose(text: &str) {
 
 fn main() {
     for (name, repeated) in [("short lines", 0), ("100 entries in each request", 100)] {
-        let (small, large) = (trace(5_000_000, repeated), trace(50_000_000, repeated));
+        let small = trace(5_000_000, repeated);
+        let large = trace(50_000_000, repeated);
         let parsing = shortest(|| {
             for line in large.lines() {
                 black_box(serde_json::from_str::<serde_json::Value>(line).expect("it is JSON"));

@@ -11,7 +11,8 @@ use glassraft_tests::plain_search::{Reactions, plain_search};
 /// Prints and returns the seconds of a search, which returns its number of states.
 fn measure(name: &str, search: impl FnOnce() -> u64) -> f64 {
     let began = Instant::now();
-    let (states, seconds) = (search(), began.elapsed().as_secs_f64());
+    let states = search();
+    let seconds = began.elapsed().as_secs_f64();
     let rate = states as f64 / seconds;
     println!("  {name:<30} {states:>9} states {seconds:>8.3} s {rate:>9.0} states/s");
     seconds

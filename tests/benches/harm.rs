@@ -63,7 +63,8 @@ fn main() -> ExitCode {
                 .is_some()
         });
         let (nodes, length) = Script::of(change).as_ref().map(size).unwrap_or_default();
-        let (harm, seconds) = (Harm::of(change), began.elapsed().as_secs_f64());
+        let harm = Harm::of(change);
+        let seconds = began.elapsed().as_secs_f64();
         println!("| {change} | {harm} | {nodes} | {length} | {seconds:.1} s |");
         if let Some((worse, script)) = found {
             let lines = script.steps().join("\n");
@@ -84,7 +85,8 @@ fn size(script: &Script) -> (usize, usize) {
 
 /// A script that is smaller than the known one, or does more harm.
 fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Harm, Script)> {
-    let (verdict, known) = (Harm::of(change), Script::of(change).as_ref().map(size));
+    let verdict = Harm::of(change);
+    let known = Script::of(change).as_ref().map(size);
     // The most steps with which a run on so many nodes would be news.
     let room = |nodes: usize, is_same_harm: bool| match known.filter(|_| is_same_harm) {
         Some((most, length)) if nodes == most => length - 1,
@@ -98,7 +100,8 @@ fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Ha
     // A larger cluster has far more runs.
     let weights: usize = sizes.iter().map(|nodes| nodes * nodes).sum();
     let (harm, first) = sizes.iter().find_map(|&nodes| {
-        let (mut dice, length) = (Dice::new(nodes as u64), room(nodes, is_unsafe));
+        let mut dice = Dice::new(nodes as u64);
+        let length = room(nodes, is_unsafe);
         let writes_within = room(nodes, verdict == Harm::Progress).min(MAX_WALK / 2);
         (0..steps * nodes * nodes / weights / length).find_map(|number| {
             let start = pick(&mut dice, &tables[nodes]);
@@ -126,7 +129,8 @@ fn walk(
 ) -> (Script, Option<Harm>) {
     let empty = Script::new(start.clone(), Vec::new());
     let played = empty.play(RuleChanges::from_iter([change]), Script::SEED);
-    let (mut run, mut steps) = (played.expect("the start is fair"), Vec::new());
+    let mut run = played.expect("the start is fair");
+    let mut steps = Vec::new();
     while steps.len() < length && violated(&run).is_none() {
         let step = random_step(run.run().frame(), dice, steps.len());
         run.play(&step);

@@ -54,7 +54,8 @@ fn time_homework(name: &str) {
 fn play(task: &Task, seed: u64) -> (Run, bool) {
     let (mut run, prepared) = task.prepare().expect("the task is valid");
     let mut judge = Judge::new(Rc::new(prepared));
-    let (mut console, mut dice) = (Console::new(), Dice::new(seed));
+    let mut console = Console::new();
+    let mut dice = Dice::new(seed);
     // The other systems need ten times as long to notice a fault.
     let longest_pause_us: Micros = match task.system_kind() {
         SystemKind::Etcd => 3_000_000,

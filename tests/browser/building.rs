@@ -33,7 +33,8 @@ impl HeldBuild {
         for name in ["cargo", "nice", "rustc"] {
             symlink(stand_in, clone.join("bin").join(name))?;
         }
-        let (gate, file) = (clone.join("gate"), clone.join("target/debug/launcher"));
+        let gate = clone.join("gate");
+        let file = clone.join("target/debug/launcher");
         ensure!(Command::new("mkfifo").arg(&gate).status()?.success());
         fs::hard_link(program()?.with_file_name("glassraft-launcher"), &file)?;
         let launcher = Command::new(file)

@@ -240,7 +240,8 @@ fn a_class_votes_on_systems_side_by_side() -> Result<()> {
 
 #[test]
 fn each_phone_has_its_own_language() -> Result<()> {
-    let (class, file) = (start("the-leader-dies")?, "scenes/the-leader-dies");
+    let class = start("the-leader-dies")?;
+    let file = "scenes/the-leader-dies";
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     let screen = format!("{}&pause=2&lang=de", class.screen);
     with_real_time_at(&screen, "class-languages", |page| {

@@ -128,7 +128,8 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
     for key in KEYS {
         lab.succeed(n(1), objects::create(key));
     }
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let read = lab.run.frame().nodes[0].revision;
     let scale =
         |replicas, known| objects::write(DEPLOYMENT, objects::deployment(replicas), Some(known));

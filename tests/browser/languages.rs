@@ -130,7 +130,8 @@ fn a_choice_changes_the_texts_of_a_scene_and_nothing_else() -> Result<()> {
             "question",
             &translated("es", file, "A timeout, once")?,
         )?;
-        let (event, states) = (page.event()?, page.node_states()?);
+        let event = page.event()?;
+        let states = page.node_states()?;
         press(page, "?")?;
         page.session()
             .click("[data-testid=help-language] option[value=ja]")?;

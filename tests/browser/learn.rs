@@ -141,7 +141,8 @@ fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> 
         page.session().run(store, &[json!(seen)])?;
         visit(page, 0)?;
         page.click("test-yourself")?;
-        let (mut asked, mut wrong) = (Vec::new(), Vec::new());
+        let mut asked = Vec::new();
+        let mut wrong = Vec::new();
         for number in 1..=12 {
             page.wait_for_attribute("quiz", "data-number", &number.to_string())?;
             let lesson = page.attribute("quiz", "data-lesson")?;

@@ -64,7 +64,8 @@ fn the_keyboard_reaches_the_explanation_of_every_mark_on_a_small_first_screen() 
         press(page, "Enter")?;
         wait_for_card(page, "etcd")?;
         page.check_accessibility()?;
-        let (moment, mut seen) = (page.event()?, Vec::new());
+        let moment = page.event()?;
+        let mut seen = Vec::new();
         while page.count("mark-card")? > 0 {
             let id = page.attribute("mark-card", "data-explained")?;
             ensure!(!seen.contains(&id), "{id} comes twice");

@@ -60,8 +60,8 @@ fn the_sketch_stands_where_the_cluster_appears() -> Result<()> {
             page.session().set_size(view)?;
             open_held(page, server.url())?;
             let frames = ".head, .views, .picture, .playback";
-            let (sketched_frames, sketched) =
-                (boxes(page, frames)?, boxes(page, "#start-nodes b")?);
+            let sketched_frames = boxes(page, frames)?;
+            let sketched = boxes(page, "#start-nodes b")?;
             release(page)?;
             let real_frames = boxes(page, frames)?;
             let mut lengths = sketched_frames

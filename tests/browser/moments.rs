@@ -21,7 +21,8 @@ pub(crate) fn open_after(
         console.run_line(line);
     }
     let run = console.run();
-    let (events, at) = (run.frame().events, run.now());
+    let events = run.frame().events;
+    let at = run.now();
     let moment = link::with_moment(&link::encode(run.recording())?, Position { events, at });
     page.open(&format!("#{moment}{parameters}"))?;
     page.wait_for_attribute("event", "data-event", &events.to_string())

@@ -98,7 +98,8 @@ fn a_wrong_answer_by_keyboard_is_explained_and_played() -> Result<()> {
         page.session()
             .click("[data-testid=practice-kind] option[value=vote]")?;
         let question = question_after(page, &first)?;
-        let (id, mut values) = (question.id(), question.right().values().to_vec());
+        let id = question.id();
+        let mut values = question.right().values().to_vec();
         values[0] = Value::Flag(values[0] == Value::Flag(false));
         for button in buttons(&question, &values)
             .iter()
@@ -177,13 +178,11 @@ fn a_teacher_asks_the_class_and_prints_variants() -> Result<()> {
 
             let file = print(page, "practice.pdf", 8.27, 11.69)?;
             let text = String::from_utf8(output(Command::new("pdftotext").arg(&file).arg("-"))?)?;
-            let (sheet, pages): (_, Vec<_>) =
-                (Sheet::new(7, &[], 4)?, text.split('\u{c}').collect());
+            let sheet = Sheet::new(7, &[], 4)?;
+            let pages: Vec<_> = text.split('\u{c}').collect();
             for (number, place) in [(1, 0), (2, 1)] {
-                let (variant, key) = (
-                    sheet.variant(number),
-                    pages.get(place + 2).context("a key")?,
-                );
+                let variant = sheet.variant(number);
+                let key = pages.get(place + 2).context("a key")?;
                 ensure!(
                     pages[place].contains(&variant.title().to_string()),
                     "{text}"

@@ -79,10 +79,8 @@ fn explain(live: &LiveProcess) -> Result<()> {
 
         // The chart has the same moments as the list.
         let count = |selector: &str| format!("document.querySelectorAll('{selector}').length");
-        let (listed, drawn) = (
-            count("[data-testid=\"explaining-moment\"]"),
-            count("[data-testid=\"story-moment\"]"),
-        );
+        let listed = count("[data-testid=\"explaining-moment\"]");
+        let drawn = count("[data-testid=\"story-moment\"]");
         ensure!(page.session().eval(&format!("{listed} > 2"))? == true);
         page.click("to-explaining-moment")?;
         page.wait_for("the chart", &format!("{drawn} === {listed}"))?;

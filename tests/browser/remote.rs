@@ -159,7 +159,8 @@ fn a_single_lesson_ends_with_its_takeaway_and_leads_to_the_next() -> Result<()> 
         "remote-lesson",
         "#scene=an-election&pause=99&view=present",
         |page| {
-            let (last, takeaway) = (shown(page)?, "a term has at most one leader");
+            let last = shown(page)?;
+            let takeaway = "a term has at most one leader";
             turn_to(page, "PageDown", takeaway)?;
             page.check_accessibility()?;
             turn_to(page, "PageDown", "1: The leader sends a new entry")?;

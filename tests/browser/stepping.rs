@@ -27,7 +27,8 @@ fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
             "the variables are shown unasked"
         );
         page.click("variables")?;
-        let (mut captions, mut commit) = (String::new(), None);
+        let mut captions = String::new();
+        let mut commit = None;
         // The first screen has a random seed, so the order of the stops varies.
         while captions.matches("acknowledgement arrives").count() < 4
             || captions.matches("applies").count() < 5
@@ -60,7 +61,8 @@ fn the_left_arrow_key_returns_to_the_stop_before() -> Result<()> {
         page.leader_after(0)?;
         page.click("step-write")?;
         page.wait_for_text("sentence", "appends")?;
-        let (caption, event) = (step(page)?, page.event()?);
+        let caption = step(page)?;
+        let event = page.event()?;
         ensure!(step(page)? != caption);
         press(page, "ArrowLeft")?;
         page.wait_for_attribute("event", "data-event", &event.to_string())?;

@@ -60,7 +60,8 @@ fn a_task_is_solved_by_clicks_and_its_link_counts_for_nobody_else() -> Result<()
         crate::keyboard::press(page, "Escape")?;
         page.wait_for_attribute("hand-in-dialog", "data-open", "false")?;
 
-        let (solved, decisive) = (page.event()?, page.attribute("decisive", "data-event")?);
+        let solved = page.event()?;
+        let decisive = page.attribute("decisive", "data-event")?;
         page.click("decisive")?;
         page.wait_for_attribute("event", "data-event", &decisive)?;
         ensure!(page.event()? < solved, "the write failed before the cut");

@@ -111,7 +111,8 @@ fn all_formats_hold_the_same_video_of_the_told_length() -> Result<()> {
             "{} pictures: {told}",
             shown.len()
         );
-        let (first, last) = (&shown[0], &shown[shown.len() - 1]);
+        let first = &shown[0];
+        let last = &shown[shown.len() - 1];
         ensure!(difference(first, last) > 500, "the video does not move");
 
         for format in ["mp4", "webm"] {
@@ -208,7 +209,8 @@ fn a_video_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
                 .eval(&format!("decodeURIComponent({image}.src)"))?;
             anyhow::Ok(file.as_str().unwrap_or_default().to_owned())
         };
-        let (question, answer) = (step(3)?, step(4)?);
+        let question = step(3)?;
+        let answer = step(4)?;
         ensure!(question.contains("class=\"logs-view") && !question.contains("class=\"decided"));
         ensure!(answer.contains("class=\"decided") && answer.contains(MISMATCH));
         Ok(())

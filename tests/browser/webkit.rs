@@ -35,7 +35,8 @@ fn read(session: &Session, name: &str, words: &str) -> Result<()> {
 
 #[test]
 fn a_write_a_failover_and_a_partition_give_a_link_that_chromium_opens_too() -> Result<()> {
-    let (server, browser) = (Server::start(&dist(), MOUNT)?, WebKit::open()?);
+    let server = Server::start(&dist(), MOUNT)?;
+    let browser = WebKit::open()?;
     let session = &browser.session;
     session.go(&format!("{}#nodes=5&seed=7", server.url()))?;
     wait(
@@ -84,7 +85,8 @@ fn a_write_a_failover_and_a_partition_give_a_link_that_chromium_opens_too() -> R
 
 #[test]
 fn a_lesson_goes_on_and_becomes_a_video() -> Result<()> {
-    let (server, browser) = (Server::start(&dist(), MOUNT)?, WebKit::open()?);
+    let server = Server::start(&dist(), MOUNT)?;
+    let browser = WebKit::open()?;
     let session = &browser.session;
     session.go(&format!(
         "{}#lesson=what-a-node-knows&pause=1",

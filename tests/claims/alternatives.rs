@@ -133,7 +133,8 @@ fn points_of_demo(system: SystemKind) -> [&'static str; 6] {
 
 #[test]
 fn redis_is_only_said_to_give_the_answer_that_it_gives() {
-    let (store, mut findings) = (at_rest(SystemKind::Redis, 3, 7), Findings::default());
+    let store = at_rest(SystemKind::Redis, 3, 7);
+    let mut findings = Findings::default();
     let mut tell = |line: &str| {
         store.type_still(leader(&store), line);
         play(&store, line, &mut findings).0
@@ -150,11 +151,10 @@ fn the_demo_is_told_in_the_terms_of_each_system() {
     let mut transcript = Transcript::default();
     for system in SYSTEMS {
         transcript.heading(system.id());
-        let (store, key) = (at_rest(system, 3, 7), first_key(system));
-        let (write, read) = (
-            write_line(system, key, "ubik", false),
-            read_line(system, key),
-        );
+        let store = at_rest(system, 3, 7);
+        let key = first_key(system);
+        let write = write_line(system, key, "ubik", false);
+        let read = read_line(system, key);
         let lines = [
             &write,
             &read,
@@ -193,10 +193,8 @@ fn only_redis_loses_an_acknowledged_write_and_its_ok_stays_in_sight() {
             .into_iter()
             .flat_map(|own| [(own, WhatIf::CrashMidWrite), (own, WhatIf::BothSides)])
         {
-            let (store, at) = (
-                at_rest(system, [3, 5][(seed % 2) as usize], seed),
-                format!("{question:?} in {system:?}, seed {seed}"),
-            );
+            let store = at_rest(system, [3, 5][(seed % 2) as usize], seed);
+            let at = format!("{question:?} in {system:?}, seed {seed}");
             println!("# {at}");
             assert!(store.view().throttled.questions.contains(&question), "{at}");
             store.ask_still(question);
@@ -315,7 +313,8 @@ fn a_replica_that_was_never_connected_catches_up_after_the_failover() {
 
 /// Each write has a key of its own, so the data of the nodes tells its fate.
 pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
-    let (system, nodes) = (view.setup.system_kind(), &view.frame.nodes);
+    let system = view.setup.system_kind();
+    let nodes = &view.frame.nodes;
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
     let value = format!("v{}", view.frame.events);
     let key = if system == SystemKind::ZooKeeper {
@@ -349,10 +348,8 @@ pub(super) fn has(node: &NodeFrame, value: &str) -> bool {
 
 /// The run some minutes after all of its faults have ended.
 pub(super) fn repaired(run: &Run) -> Run {
-    let (mut copy, mut console) = (
-        Run::replay(run.recording()).expect("it was recorded"),
-        Console::new(),
-    );
+    let mut copy = Run::replay(run.recording()).expect("it was recorded");
+    let mut console = Console::new();
     copy.advance(run.now());
     for line in ["heal", "resume all", "restart all"] {
         console.submit(&mut copy, run.frame().nodes[0].node, line);
@@ -362,7 +359,8 @@ pub(super) fn repaired(run: &Run) -> Run {
 }
 
 fn check_random_stories(system: SystemKind) {
-    let (mut findings, mut counts) = (Findings::default(), BTreeMap::<String, usize>::new());
+    let mut findings = Findings::default();
+    let mut counts = BTreeMap::<String, usize>::new();
     let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost|undecided)", r"v\d+"]
         .map(|it| Regex::new(it).expect("it is valid"));
     for seed in pinned(system)
@@ -370,11 +368,10 @@ fn check_random_stories(system: SystemKind) {
         .copied()
         .chain(sampled_seeds(3, 0..300))
     {
-        let (mut random, mut said) = (Pcg64::seed_from_u64(seed), BTreeMap::new());
-        let (store, mut at) = (
-            at_rest(system, [3, 3, 5][(seed % 3) as usize], seed),
-            format!("seed {seed}"),
-        );
+        let mut random = Pcg64::seed_from_u64(seed);
+        let mut said = BTreeMap::new();
+        let store = at_rest(system, [3, 3, 5][(seed % 3) as usize], seed);
+        let mut at = format!("seed {seed}");
         for _ in 0..STORIES_PER_RUN {
             for _ in 0..random.gen_range(1..4) {
                 let (node, line) = action(&store.view(), &mut random);

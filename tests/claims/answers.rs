@@ -102,16 +102,16 @@ fn the_steps_after_each_question_are_true_and_make_its_point() {
     let mut findings = Findings::default();
     for system in [SystemKind::Etcd, SystemKind::Raft] {
         for question in settled(system).view().throttled.questions.clone() {
-            let (store, at) = (settled(system), format!("{question:?} in {system:?}"));
-            let (mut left, mut told) = (points(question, system), None);
+            let store = settled(system);
+            let at = format!("{question:?} in {system:?}");
+            let mut left = points(question, system);
+            let mut told = None;
             store.ask_still(question);
             println!("# {at}");
             for _ in 0..MAX_STEPS {
                 let view = store.view();
-                let (caption, story) = (
-                    current_caption(&view).expect(&at).text(),
-                    &view.throttled.insight.story,
-                );
+                let caption = current_caption(&view).expect(&at).text();
+                let story = &view.throttled.insight.story;
                 let title = story.as_ref().map(|shown| heading(&shown.topic).text());
                 if title != told {
                     println!("[{}]", title.as_deref().unwrap_or_default());

@@ -37,7 +37,8 @@ fn check_each(check: fn(RuleChange)) {
 #[test]
 fn each_change_plays_as_a_lesson_and_as_a_vote() {
     check_each(|change| {
-        let (harm, vote) = (Harm::of(change), vote_lesson(change));
+        let harm = Harm::of(change);
+        let vote = vote_lesson(change);
         let parse =
             |text: &str| Scene::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let (_, played) = play(parse(&vote), &vote).into_runs();

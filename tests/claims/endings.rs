@@ -56,10 +56,8 @@ pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
 
 /// The values that are committed after all faults of a run have ended; `None` if that leaves no leader.
 pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
-    let (mut copy, mut console) = (
-        Run::replay(run.recording()).expect("it was recorded"),
-        Console::new(),
-    );
+    let mut copy = Run::replay(run.recording()).expect("it was recorded");
+    let mut console = Console::new();
     copy.advance(run.now());
     let held = run
         .frame()
@@ -85,10 +83,8 @@ pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
         .chain(releases.iter().map(String::as_str))
         .chain([write, "sleep 1"])
     {
-        let (node, limit) = (
-            copy.frame().leader().unwrap_or(&run.frame().nodes[0]).node,
-            copy.now() + 30_000_000,
-        );
+        let node = copy.frame().leader().unwrap_or(&run.frame().nodes[0]).node;
+        let limit = copy.now() + 30_000_000;
         console.submit(&mut copy, node, line);
         console.advance_until_idle(&mut copy, limit, || false);
     }
@@ -106,7 +102,8 @@ pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
 
 #[test]
 fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
-    let (mut findings, mut counts) = (Findings::default(), BTreeMap::<&str, usize>::new());
+    let mut findings = Findings::default();
+    let mut counts = BTreeMap::<&str, usize>::new();
     let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost)", r"v\d+"]
         .map(|it| Regex::new(it).expect("it is valid"));
     // In runs 517 and 591, a stranded leader appends a write after its successor has committed.
@@ -114,7 +111,8 @@ fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
         .chain([517, 591])
         .chain(sampled_seeds(12, 12..1_000))
     {
-        let (mut random, mut said) = (Pcg64::seed_from_u64(seed), Vec::new());
+        let mut random = Pcg64::seed_from_u64(seed);
+        let mut said = Vec::new();
         let store = Store::stepping_through(
             SYSTEMS[(seed % 2) as usize],
             [3, 4, 5, 5, 7][(seed / 2 % 5) as usize],
@@ -129,7 +127,8 @@ fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
                 (0..random.gen_range(0..4)).for_each(|_| store.step_still(true));
             }
             store.skip_still();
-            let (text, known) = (whole_caption(&store), said.len());
+            let text = whole_caption(&store);
+            let known = said.len();
             *counts.entry("outcomes").or_default() += 1;
             if store.view().outcome().is_none() {
                 findings.add(&text, format!("{at}: “{text}” is no outcome"));
@@ -201,7 +200,8 @@ fn one_skip_answers_each_question_and_a_step_back_leads_to_its_last_stop() {
             let store = settled(system);
             store.ask_still(question);
             store.skip_still();
-            let (text, at) = (caption(&store), format!("{question:?} in {system:?}"));
+            let text = caption(&store);
+            let at = format!("{question:?} in {system:?}");
             println!("{at}: {text}");
             store.step_still(false);
             let has_stop = store.view().stop().is_some();

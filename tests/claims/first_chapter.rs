@@ -82,7 +82,9 @@ fn drawn(store: &Store, selector: &str) -> Vec<String> {
 /// A lesson introduces a term by emphasising it, at the latest in the text of the pause at which the term first appears.
 #[test]
 fn the_first_chapter_uses_no_term_before_it_has_introduced_it() {
-    let (mut unknown, mut early, mut minutes) = (glossary(), Vec::new(), 0);
+    let mut unknown = glossary();
+    let mut early = Vec::new();
+    let mut minutes = 0;
     assert!(unknown.len() > 50);
     let variable = Regex::new(
         "(?i)currentTerm|votedFor|(commit|next|match) ?index|lastApplied|prevLog|leaderCommit",
@@ -135,7 +137,8 @@ fn the_caption_at_a_pause_is_a_part_of_what_the_step_says() {
         for pause in 0..lesson_view(&store).pauses.len() {
             store.show_still_pause(pause);
             if store.view().lesson_chart().is_none() {
-                let (caption, view) = (drawn(&store, ".sentence").concat(), lesson_view(&store));
+                let caption = drawn(&store, ".sentence").concat();
+                let view = lesson_view(&store);
                 let is_said = panel_texts(&view)
                     .iter()
                     .any(|text| text.to_string().starts_with(&caption));

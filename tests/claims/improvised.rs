@@ -38,10 +38,8 @@ const STOPS_PER_PICTURE: u32 = 45;
 pub(super) fn improvise(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     let nodes = &view.frame.nodes;
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
-    let (key, value) = (
-        [first_key(view.setup.system_kind()), "x"][random.gen_range(0..2)],
-        view.frame.events,
-    );
+    let key = [first_key(view.setup.system_kind()), "x"][random.gen_range(0..2)];
+    let value = view.frame.events;
     let down = nodes
         .iter()
         .find(|each| each.role().is_none())
@@ -142,7 +140,8 @@ fn faults(view: &View, stop: &Stop, previous: &Frame, run: &Run) -> Vec<&'static
         .iter()
         .zip(&view.frame.nodes)
         .all(|(was, is)| {
-            let (old, new) = (aspects(was), aspects(is));
+            let old = aspects(was);
+            let new = aspects(is);
             (0..3).all(|aspect| {
                 old[aspect] == new[aspect]
                     || is.node == stop.node()
@@ -204,11 +203,10 @@ fn faults(view: &View, stop: &Stop, previous: &Frame, run: &Run) -> Vec<&'static
 
 fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
     let mut random = Pcg64::seed_from_u64(seed);
-    let (system, nodes) = (
-        [SystemKind::Etcd, SystemKind::Raft][(seed % 2) as usize],
-        [3, 4, 5, 9][(seed / 2 % 4) as usize],
-    );
-    let (store, mut is_idle) = (Store::stepping_through(system, nodes, seed), false);
+    let system = [SystemKind::Etcd, SystemKind::Raft][(seed % 2) as usize];
+    let nodes = [3, 4, 5, 9][(seed / 2 % 4) as usize];
+    let store = Store::stepping_through(system, nodes, seed);
+    let mut is_idle = false;
     for _ in 0..MOVES {
         let acts = is_idle || random.gen_ratio(1, 8);
         if acts && random.gen_ratio(1, 6) {
@@ -286,7 +284,8 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
 
 #[test]
 fn each_stop_has_one_subject_and_every_change_is_told() {
-    let (mut rules, mut findings) = (BTreeSet::new(), Findings::default());
+    let mut rules = BTreeSet::new();
+    let mut findings = Findings::default();
     for seed in (0..16).chain(RARE).chain(sampled_seeds(8, 16..1_000)) {
         check_run(seed, &mut rules, &mut findings);
     }

@@ -50,7 +50,8 @@ fn entries_name_their_keys_and_rows_are_sorted() {
             for picture in [Picture::Cluster, Picture::Logs] {
                 store.show_as(picture);
                 for screen in SCREENS {
-                    let (drawn, view) = (static_html::html(&store, screen), store.view());
+                    let drawn = static_html::html(&store, screen);
+                    let view = store.view();
                     let wrong = store.query(|session| marks::check(&drawn, &view, session.run()));
                     assert!(
                         wrong.is_empty(),

@@ -44,10 +44,8 @@ fn silenced(system: SystemKind, seed: u64, leader: &str, fault: &str) -> Store {
         run_line(&mut console, "run 5ms");
     }
     run_line(&mut console, fault);
-    let (mut run, now) = (
-        Run::replay(console.run().recording()).unwrap(),
-        console.run().now(),
-    );
+    let mut run = Run::replay(console.run().recording()).unwrap();
+    let now = console.run().now();
     run.advance(now + 6_000_000);
     let store = Store::still(run);
     store.see_still(NodeId::new(3).unwrap());
@@ -65,7 +63,8 @@ fn sights(store: &Store) -> Vec<String> {
             5..9 => store.show_time(start + (turn - 4) * 900_000),
             _ => store.step_still(turn == 11),
         }
-        let (view, drawn) = (store.view(), static_html::html(store, SCREENS[1]));
+        let view = store.view();
+        let drawn = static_html::html(store, SCREENS[1]);
         assert_eq!(
             store.query(|session| marks::check(&drawn, &view, session.run())),
             [""; 0]

@@ -36,8 +36,10 @@ const MARKS: [&str; 13] = [
 
 /// The moments at which a kind of step happens for the first time, or a kind of state begins.
 fn moments(run: &Run) -> Vec<u64> {
-    let (mut frame, mut tracker) = (Frame::new(run.setup().nodes), RaftStepTracker::default());
-    let (mut kinds, mut moments) = (BTreeSet::new(), Vec::new());
+    let mut frame = Frame::new(run.setup().nodes);
+    let mut tracker = RaftStepTracker::default();
+    let mut kinds = BTreeSet::new();
+    let mut moments = Vec::new();
     for (_, event) in run.trace().since(EventId(0)) {
         let before = frame.clone();
         frame.apply(event);
@@ -181,7 +183,8 @@ fn run_with_writes(writes: usize) -> Run {
 fn a_log_of_ten_thousand_entries_has_no_more_cells_than_a_short_one() {
     let cells = |writes: usize| {
         let run = run_with_writes(writes);
-        let (end, last) = (run.trace().len(), run.frame().max_commit());
+        let end = run.trace().len();
+        let last = run.frame().max_commit();
         assert!(last > writes as u64, "only {last} entries are committed");
         let store = Store::still(run);
         store.show_still(end);

@@ -176,7 +176,8 @@ fn sentences_and_pictures_of_consul_are_true() {
 fn sentences_and_pictures_of_the_papers_raft_are_true() {
     let mut findings = check_runs(SystemKind::Raft, seeds(8), &Vec::from_iter(seeds(3)));
     for seed in seeds(8) {
-        let (run, name) = (tables::run(seed), format!("table {seed}"));
+        let run = tables::run(seed);
+        let name = format!("table {seed}");
         let scope = [Scope::CaptionAndPicture, Scope::Caption][usize::from(seed % 3 > 0)];
         let end = run.now();
         check_run(run, &[0, end], scope, &name, &mut findings);
@@ -198,7 +199,8 @@ fn sentences_and_pictures_of_the_whole_paper_are_true() {
 fn sentences_about_programs_are_true() {
     let mut findings = Findings::default();
     for seed in seeds(40) {
-        let (run, name) = (programs::run(seed), format!("seed {seed}"));
+        let run = programs::run(seed);
+        let name = format!("seed {seed}");
         let end = run.now();
         check_run(run, &[end], Scope::Caption, &name, &mut findings);
     }
@@ -209,7 +211,8 @@ fn sentences_about_programs_are_true() {
 fn sentences_about_kubernetes_are_true() {
     let mut findings = Findings::default();
     for seed in seeds(20) {
-        let (run, name) = (kubernetes::run(seed), format!("seed {seed}"));
+        let run = kubernetes::run(seed);
+        let name = format!("seed {seed}");
         let end = run.now();
         check_run(run, &[end], Scope::Caption, &name, &mut findings);
     }
@@ -255,7 +258,8 @@ fn sentences_about_a_duplicated_message_are_true() {
         console.run_line(line);
     }
     let mut run = Run::replay(console.run().recording()).expect("it has been played");
-    let (end, mut findings) = (console.run().now(), Findings::default());
+    let end = console.run().now();
+    let mut findings = Findings::default();
     run.advance(end);
     check_run(run, &[end], Scope::Caption, "seed 7", &mut findings);
     let is_said = findings.claims.contains("actions/duplicate()");
@@ -287,10 +291,8 @@ fn sentences_and_pictures_of_new_clusters_are_true() {
         {
             console.run_line(line);
         }
-        let (mut run, end) = (
-            Run::replay(console.run().recording()).expect("it has been played"),
-            console.run().now(),
-        );
+        let mut run = Run::replay(console.run().recording()).expect("it has been played");
+        let end = console.run().now();
         run.advance(end);
         check_run(run, &[end], Scope::CaptionAndPicture, lines, &mut findings);
     }

@@ -16,7 +16,8 @@ const MAX_VALUE_CHARS: usize = 20;
 pub(super) fn is_entry(said: &str, entry: &LogEntry) -> bool {
     let text = &*without_key(said, &Subject::of_entry(entry));
     if let Some(command) = entry.as_command() {
-        let (index, term) = (entry.index(), entry.term());
+        let index = entry.index();
+        let term = entry.term();
         // The value of an entry from a table only repeats its place.
         if command.starts_with("put ") && command.ends_with(&format!(" {index}.{term}")) {
             return text.eq_ignore_ascii_case(&format!("entry {index} of term {term}"));

@@ -35,7 +35,8 @@ fn watch(store: &Store, frame_ms: f64, mut is_done: impl FnMut() -> bool) -> Vec
     let mut seen: Vec<Seen> = Vec::new();
     store.play_still(0.0);
     loop {
-        let (view, text) = (store.view(), caption(store));
+        let view = store.view();
+        let text = caption(store);
         if seen.last().is_none_or(|last| last.text != text) {
             seen.push(Seen {
                 text,
@@ -228,7 +229,8 @@ fn random_start(seed: u64) -> Store {
 fn a_run_has_the_same_captions_at_5_and_at_60_frames_a_second() {
     for seed in sampled_seeds(3, 0..100) {
         let [slow, fast] = [SLOW_FRAME_MS, FAST_FRAME_MS].map(|frame_ms| {
-            let (store, mut random) = (random_start(seed), Pcg64::seed_from_u64(seed));
+            let store = random_start(seed);
+            let mut random = Pcg64::seed_from_u64(seed);
             for _ in 0..4 {
                 store.step_still(true);
                 let (node, line) = action(&store.view(), &mut random);

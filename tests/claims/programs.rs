@@ -53,7 +53,8 @@ pub(super) fn run(seed: u64) -> Run {
     run.act(Action::Workload { workload }).expect("it is valid");
     for step in 0..STEPS {
         run.advance(run.now() + 100_000);
-        let (at, other) = (numbers.below(programs.len()), numbers.below(programs.len()));
+        let at = numbers.below(programs.len());
+        let other = numbers.below(programs.len());
         let node = node(at);
         let print = |line: String, is_error| Action::Output {
             node,

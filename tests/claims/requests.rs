@@ -82,7 +82,8 @@ fn play(store: &Store) -> Vec<(String, u32)> {
     let mut seen = vec![(caption(store), 0)];
     while store.view().outcome().is_none() {
         store.play_still(FRAME_MS.into());
-        let (text, last) = (caption(store), seen.len() - 1);
+        let text = caption(store);
+        let last = seen.len() - 1;
         seen[last].1 += FRAME_MS;
         if text != seen[last].0 {
             seen.push((text, 0));
@@ -156,10 +157,8 @@ fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
     let mut faults = Vec::new();
     let mut transcript = Transcript::default();
     for (nodes, lines, points) in REQUESTS {
-        let (store, mut told) = (
-            Store::stepping_through(SystemKind::Etcd, *nodes, 7),
-            String::new(),
-        );
+        let store = Store::stepping_through(SystemKind::Etcd, *nodes, 7);
+        let mut told = String::new();
         store.skip_still();
         transcript.heading(&format!("{nodes} nodes"));
         for line in lines.split("; ").chain(["play"]) {

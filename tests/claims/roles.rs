@@ -30,13 +30,12 @@ fn holds(reason: &str, was: &NodeFrame, is: &NodeFrame, step: &[&Event]) -> bool
     };
     let is_ordered = matches!(step[0].kind, EventKind::Acted { .. });
     let timed_out = expired(TimerKind::Election) || is.has_paper_raft() && packet.is_none();
-    let (is_alone, follows) = (
-        is.configuration
-            .voters
-            .iter()
-            .all(|voter| *voter == is.node),
-        is.role() == Some(Role::Follower),
-    );
+    let is_alone = is
+        .configuration
+        .voters
+        .iter()
+        .all(|voter| *voter == is.node);
+    let follows = is.role() == Some(Role::Follower);
     match reason {
         "starts" => was.role().is_none(),
         "crashes or shuts down" => is.role().is_none(),
@@ -74,7 +73,9 @@ fn reasons(run: &Run, name: &str) -> Vec<String> {
     copy.advance(run.now());
     let store = Store::still(copy);
     store.show_as(Picture::Roles);
-    let (mut frame, mut step, mut found) = (run.frame_after(0).unwrap(), Vec::new(), Vec::new());
+    let mut frame = run.frame_after(0).unwrap();
+    let mut step = Vec::new();
+    let mut found = Vec::new();
     for (id, event) in run.trace().since(EventId(0)) {
         let before = frame.node(event.node()).cloned();
         frame.apply(event);
@@ -88,7 +89,8 @@ fn reasons(run: &Run, name: &str) -> Vec<String> {
             continue;
         }
         store.show_still(id.0 + 1);
-        let (view, at) = (store.view(), format!("{name}, event {}", id.0));
+        let view = store.view();
+        let at = format!("{name}, event {}", id.0);
         let drawn = static_html::html(&store, SCREENS[found.len() % SCREENS.len()]);
         let reason = texts(
             Html::parse_fragment(&drawn).root_element(),

@@ -50,7 +50,8 @@ fn writes(node: &str, keys: &str) -> String {
 
 /// The texts of some elements, in a picture whose marks are all true.
 fn shown(store: &Store, screen: Screen, selector: &str) -> Vec<String> {
-    let (drawn, view) = (static_html::html(store, screen), store.view());
+    let drawn = static_html::html(store, screen);
+    let view = store.view();
     assert_eq!(
         store.query(|session| marks::check(&drawn, &view, session.run())),
         [""; 0]
@@ -88,7 +89,8 @@ fn what_a_node_has_missed_is_folded_apart_from_what_all_have() {
 
 #[test]
 fn a_disputed_entry_and_its_key_stay_in_sight_after_many_other_writes() {
-    let (before, after) = (writes("n1", "xyz"), writes("n3", "abcdefgh"));
+    let before = writes("n1", "xyz");
+    let after = writes("n3", "abcdefgh");
     let store = store_after(&format!(
         "{before}\npartition n1 n2 | rest\nn1$ etcdctl put y 8\n{after}"
     ));
@@ -107,7 +109,8 @@ fn a_disputed_entry_and_its_key_stay_in_sight_after_many_other_writes() {
 
 #[test]
 fn a_stale_read_names_its_key_and_brings_it_into_the_catalogs() {
-    let (before, after) = (writes("n1", "abcdefg"), writes("n1", "bhij"));
+    let before = writes("n1", "abcdefg");
+    let after = writes("n1", "bhij");
     let store = store_after(&format!("{before}\npartition n5 | rest\n{after}"));
     store.type_still(
         NodeId::new(5).expect("it exists"),
@@ -135,10 +138,8 @@ fn a_stale_read_names_its_key_and_brings_it_into_the_catalogs() {
 #[test]
 fn a_node_that_is_added_during_a_partition_is_on_its_leaders_side() {
     for is_learner in [false, true] {
-        let (mut run, added) = (
-            run_after("partition n5 | rest"),
-            NodeId::new(6).expect("it is valid"),
-        );
+        let mut run = run_after("partition n5 | rest");
+        let added = NodeId::new(6).expect("it is valid");
         Arrangement::Members(MembershipChange::Add(added, is_learner))
             .play(&mut run)
             .expect("four voters suffice");

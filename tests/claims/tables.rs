@@ -75,7 +75,8 @@ pub(super) fn changed_run(seed: u64, changes: &[RuleChange]) -> Run {
 
 fn action(frame: &Frame, nodes: u8, random: &mut Pcg32) -> Option<Action> {
     let [node, other] = [(); 2].map(|()| NodeId::new(random.gen_range(1..=nodes)));
-    let (node, other) = (frame.node(node?)?, frame.node(other?)?);
+    let node = frame.node(node?)?;
+    let other = frame.node(other?)?;
     let leader = frame.leader();
     Some(match random.gen_range(0..16) {
         0 => Action::Crash { node: node.node },

@@ -91,7 +91,8 @@ static KEY: LazyLock<Regex> = LazyLock::new(|| regex(r"\B/[\w/-]+"));
 /// What some texts name, as far as it exists at the shown moment.
 fn names(store: &Store, told: &[&Text]) -> BTreeSet<Name> {
     let view = store.view();
-    let (frame, picture) = (&view.frame, view.picture);
+    let frame = &view.frame;
+    let picture = view.picture;
     let nodes = || frame.nodes.iter();
     let whole: String = told.iter().map(|text| format!("{text}\n")).collect();
     let number = |digits: &str| digits.parse::<u64>().expect("it is a number");
@@ -167,7 +168,8 @@ fn shows(html: &Html, name: &Name) -> bool {
         }
         Name::Key(key) => {
             // A key can be broken into lines.
-            let (labels, lines) = (selector(".key-name"), selector("tspan"));
+            let labels = selector(".key-name");
+            let lines = selector("tspan");
             let joined = |label: ElementRef<'_>| {
                 label
                     .select(&lines)
@@ -190,7 +192,8 @@ fn shows(html: &Html, name: &Name) -> bool {
 
 /// What is wrong with the shown moment on any screen. `turn` chooses the one on which every mark is checked.
 fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) -> Vec<String> {
-    let (view, mut wrong) = (store.view(), Vec::new());
+    let view = store.view();
+    let mut wrong = Vec::new();
     for (place, screen) in SCREENS.into_iter().chain(SMALL_SCREENS).enumerate() {
         let drawn = static_html::html(store, screen);
         let html = Html::parse_fragment(&drawn);
@@ -232,7 +235,8 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
 
 #[test]
 fn each_pause_of_each_lesson_shows_what_its_text_names() {
-    let (mut wrong, mut kinds) = (Vec::new(), Vec::new());
+    let mut wrong = Vec::new();
+    let mut kinds = Vec::new();
     for lesson in built_in_scenes() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
         let scene = store.view().throttled.lesson.clone().expect("it is open");
@@ -287,8 +291,10 @@ fn wording_changes_the_picture_only_in_a_lesson_that_declares_nothing() {
         );
         static_html::html(&Store::still_lesson(SceneSource::Text(source)), SCREENS[0])
     };
-    let (mention, silence) = ("Each catalog is empty.", "Nothing is stored.");
-    let (with, without) = (drawn(mention, ""), drawn(silence, ""));
+    let mention = "Each catalog is empty.";
+    let silence = "Nothing is stored.";
+    let with = drawn(mention, "");
+    let without = drawn(silence, "");
     assert_ne!(with, without);
     assert_eq!(drawn(silence, "focus catalogs"), with);
     assert_eq!(drawn(mention, "focus nothing"), without);

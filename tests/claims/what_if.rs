@@ -57,7 +57,8 @@ fn numbers(text: &str) -> Vec<u64> {
 
 /// The numbers that a right answer about a topic names.
 fn right_numbers(answered: &Answered, topic: TableTopic) -> Vec<u64> {
-    let (answers, first) = (&answered.answers, answered.table.first_index());
+    let answers = &answered.answers;
+    let first = answered.table.first_index();
     if topic == TableTopic::Leaders {
         let winners = answers
             .candidates()
@@ -102,7 +103,8 @@ fn logs_in(figure: &Figure) -> Vec<Vec<u64>> {
 #[test]
 fn the_answers_and_marks_are_those_of_the_core() {
     for draft in drafts(200) {
-        let (answered, text) = (&draft.answered, &draft.text);
+        let answered = &draft.answered;
+        let text = &draft.text;
         let said: Vec<String> = cards(&draft)
             .iter()
             .map(|card| card.answer.text())
@@ -182,12 +184,11 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
     ];
     for draft in drafts(40).filter(|draft| !draft.answered.is_impossible()) {
-        let (answered, table) = (&draft.answered, draft.table());
+        let answered = &draft.answered;
+        let table = draft.table();
         for asked in questions(answered) {
-            let (said, context) = (
-                headline(answered, Some(asked)).text(),
-                format!("{table}: {asked:?}"),
-            );
+            let said = headline(answered, Some(asked)).text();
+            let context = format!("{table}: {asked:?}");
             let example = answered.example(asked);
             let story = example.map(|it| StoryPanels::of(answered, asked, &it));
             let end = story
@@ -246,7 +247,8 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
                             "{context}"
                         );
                     }
-                    let (is_loss, fate) = (asked == Asked::Loss(cell), answered.fate(cell));
+                    let is_loss = asked == Asked::Loss(cell);
+                    let fate = answered.fate(cell);
                     assert_eq!(
                         said.contains("certain"),
                         fate == Some(Fate::Certain),
@@ -332,7 +334,8 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
 #[test]
 fn a_vote_has_one_right_answer_among_different_ones() {
     for draft in drafts(10) {
-        let (answered, text) = (&draft.answered, &draft.text);
+        let answered = &draft.answered;
+        let text = &draft.text;
         let topics = vote_topics(answered);
         assert_eq!(
             answered.is_impossible(),

@@ -119,7 +119,8 @@ fn forwarded_writes_and_their_clients_name_their_values() {
             .unwrap()
             .node
             .number();
-        let [one, other] = [leader % 5 + 1, (leader + 1) % 5 + 1];
+        let one = leader % 5 + 1;
+        let other = (leader + 1) % 5 + 1;
         let store = after(
             system,
             &format!("n{one}$ {put} emma &; n{other}$ {put} dune &; run 500us"),

@@ -181,7 +181,8 @@ fn runs_of_the_papers_raft_have_the_recorded_hashes() {
             Run::new(Setup::of_system(SystemKind::Raft), seed).expect("the setup is valid");
         for (node, order) in ORDERS {
             let words = std::iter::once("raftctl").chain(order.split(' '));
-            let (node, words) = (n(node), words.map(str::to_owned).collect());
+            let node = n(node);
+            let words = words.map(str::to_owned).collect();
             run.act(Action::StartProgram { node, words }).expect(order);
         }
         let mut dice = Dice::new(seed);

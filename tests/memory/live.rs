@@ -38,7 +38,8 @@ fn a_request_adds_less_than_700_bytes() {
     };
     let mut live = LiveRun::new(setup, limits, HISTORY_BYTES, KEYS);
     drop_events(&mut live, 6);
-    let (before, first) = (ALLOCATOR.current_usage(), live.requests);
+    let before = ALLOCATOR.current_usage();
+    let first = live.requests;
     drop_events(&mut live, 8);
     let requests = usize::try_from(live.requests - first).expect("they are few");
     let bytes = ALLOCATOR.current_usage().saturating_sub(before) / requests;

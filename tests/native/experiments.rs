@@ -112,8 +112,10 @@ fn short_timeouts_cause_needless_elections() {
 
 /// Measures a run anew from its whole trace, apart from the messages.
 fn measure_of(run: &Run, series: &Series) -> Measure {
-    let (mut start_us, mut response_us) = (0, None);
-    let (mut victories, mut last_term) = (Vec::new(), 0);
+    let mut start_us = 0;
+    let mut response_us = None;
+    let mut victories = Vec::new();
+    let mut last_term = 0;
     for (_, traced) in run.trace().since(EventId(0)) {
         match &traced.kind {
             EventKind::Acted { action, .. } if matches!(**action, Action::Crash { .. }) => {
@@ -177,7 +179,8 @@ fn each_point_is_a_run() {
         let experiment = read(line);
         for series in experiment.series() {
             for number in 0..experiment.trials() {
-                let (trial, plotted) = (series.open(number), series.measure(number));
+                let trial = series.open(number);
+                let plotted = series.measure(number);
                 let address = link::encode(trial.run.recording()).unwrap();
                 let mut run =
                     Run::replay(&link::decode(&address, Start::default()).unwrap()).unwrap();
@@ -198,7 +201,8 @@ fn requests_cost_what_arithmetic_says() {
     for (delay, disk, slow) in [(10, 3, 50), (0, 0, 0), (700, 1_500, 1_500)] {
         for series in read(&format!("write-cost delay={delay} disk={disk} slow={slow}")).series() {
             let nodes = u32::from(series.settings().nodes);
-            let (trip, all) = (if nodes > 1 { 2 * delay } else { 0 }, 2 * (nodes - 1));
+            let trip = if nodes > 1 { 2 * delay } else { 0 };
+            let all = 2 * (nodes - 1);
             let (time_ms, messages) = match (series.case(), nodes) {
                 (Case::Cost(Operation::LocalRead), _) => (0, 0),
                 (Case::Cost(Operation::LinearizableRead), _) => (trip, all),
@@ -220,7 +224,8 @@ fn requests_cost_what_arithmetic_says() {
 /// A write stays within a site that has a majority, and only three sites survive the loss of any one.
 #[test]
 fn three_sites_survive_each_failure_at_a_price() {
-    let (near, far) = (Some(4_000), Some(62_000));
+    let near = Some(4_000);
+    let far = Some(62_000);
     for (nodes, expected) in [
         (5, [near, None, near, None, near, far, far, far, far]),
         (6, [near, None, far, None, None, far, far, far, far]),

@@ -93,7 +93,8 @@ fn is_read(value: &Value) -> Result<(), String> {
 
 #[test]
 fn written_files_follow_the_schema() {
-    let (schema, validator) = (schema(), validator());
+    let schema = schema();
+    let validator = validator();
     let mut seen = BTreeSet::new();
     for seed in 0..60 {
         let file = any_file(seed);
@@ -134,7 +135,8 @@ fn places(value: &Value, at: String, found: &mut Vec<String>) {
 #[test]
 fn the_reader_takes_nothing_that_the_schema_refuses() {
     let validator = validator();
-    let (mut refused, mut taken) = (0, 0);
+    let mut refused = 0;
+    let mut taken = 0;
     for seed in 0..4 {
         let mut random = Random::new(1_000 + seed);
         let file = any_file(seed);
@@ -145,7 +147,7 @@ fn the_reader_takes_nothing_that_the_schema_refuses() {
             let mut changed = file.clone();
             let target = changed.pointer_mut(place).expect("the place is there");
             let is_new_name = random.chance(30) && target.is_object();
-            if let (true, Some(object)) = (is_new_name, target.as_object_mut()) {
+            if is_new_name && let Some(object) = target.as_object_mut() {
                 object.insert("novel".to_owned(), json!(1));
             } else {
                 let values = [

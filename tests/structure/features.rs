@@ -89,7 +89,8 @@ fn the_workspace_reuses_what_cargo_test_has_built() {
 
 #[test]
 fn cargo_test_needs_no_compiler_for_protobuf_or_c() {
-    let (plain, whole) = (compilations(&[]), compilations(&["--workspace"]));
+    let plain = compilations(&[]);
+    let whole = compilations(&["--workspace"]);
     for caller in ["#prost-build@", "#cc@"] {
         let is_caller = |compiled: &Compilation| compiled.package.contains(caller);
         assert!(whole.iter().any(is_caller), "{caller} has another name");

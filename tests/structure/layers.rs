@@ -87,7 +87,8 @@ pub(crate) fn circles(sources: &Sources) -> Vec<String> {
 
 fn show(edges: &Edges, circle: &[ModulePath]) -> String {
     let steps = circle.windows(2).map(|pair| {
-        let (user, used) = (&pair[0], &pair[1]);
+        let user = &pair[0];
+        let used = &pair[1];
         format!(
             "  {} uses {}, at {}",
             user.join("::"),

@@ -190,7 +190,8 @@ impl Reader {
     /// Reads the paths in the arguments of a macro, which the parser leaves as tokens.
     fn read_tokens(&mut self, tokens: TokenStream) {
         let mut path: Vec<String> = Vec::new();
-        let (mut colons, mut line) = (0, 0);
+        let mut colons = 0;
+        let mut line = 0;
         let mut found = Vec::new();
         for token in tokens {
             match token {

@@ -148,7 +148,9 @@ pub(crate) fn dependencies(sources: &Sources) -> Vec<String> {
 
 fn uncommented(manifest: &str) -> Vec<String> {
     let mut found = Vec::new();
-    let (mut inside, mut above, mut depth) = (false, "", 0);
+    let mut inside = false;
+    let mut above = "";
+    let mut depth = 0;
     // The name of the dependency above that has its comment, or "#" after a comment.
     let mut reason = String::new();
     for line in manifest.lines().map(str::trim) {
@@ -297,7 +299,8 @@ impl Unfinished {
     fn read_tokens(&mut self, tokens: TokenStream) {
         let tokens: Vec<_> = tokens.into_iter().collect();
         for (token, next) in tokens.iter().zip(tokens.iter().skip(1)) {
-            let (name, mark) = (token.to_string(), next.to_string());
+            let name = token.to_string();
+            let mark = next.to_string();
             if mark == "!" && (name == "todo" || name == "unimplemented") {
                 self.found
                     .push((token.span().start().line, format!("{name}!")));

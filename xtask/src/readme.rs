@@ -53,7 +53,8 @@ const CLOCK: &str = "{
 const HAS_OUTCOME: &str = "document.querySelector('.sentence').textContent.includes('survived')";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
-    let (mut builds, mut names) = (true, Vec::new());
+    let mut builds = true;
+    let mut names = Vec::new();
     while let Some(arg) = args.next()? {
         match arg {
             Arg::Long("no-build") => builds = false,

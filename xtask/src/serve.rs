@@ -13,7 +13,8 @@ use std::time::Duration;
 const LOOK_INTERVAL: Duration = Duration::from_millis(500);
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
-    let (mut port, mut opens) = (None, false);
+    let mut port = None;
+    let mut opens = false;
     while let Some(arg) = args.next()? {
         match arg {
             Arg::Long("port") => port = Some(args.value()?.parse()?),

@@ -151,7 +151,8 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
 
 /// Installs those of the tools that are missing.
 pub(crate) fn set_up(needed: &[Tool]) -> Result<Tools> {
-    let (mut tools, mut missing) = (Tools::default(), Missing::default());
+    let mut tools = Tools::default();
+    let mut missing = Missing::default();
     for tool in needed {
         find_or_install(*tool, &mut tools, &mut missing)?;
     }

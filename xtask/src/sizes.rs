@@ -17,11 +17,13 @@ const ONE_FILE: &str = "glassraft.html";
 
 /// Prints the sizes of all files that a visitor loads. Fails if they are too large together.
 pub(crate) fn report(folder: &Path) -> Result<()> {
-    let (mut bytes_total, mut gzip_total) = (0, 0);
+    let mut bytes_total = 0;
+    let mut gzip_total = 0;
     println!("  {:>10} {:>10}", "bytes", "gzip");
     for file in files(folder)? {
         let content = fs::read(&file)?;
-        let (bytes, gzip) = (content.len(), compress(&content).len());
+        let bytes = content.len();
+        let gzip = compress(&content).len();
         let name = file.strip_prefix(folder)?.display();
         println!("  {bytes:>10} {gzip:>10}  {name}");
         if !ON_DEMAND.iter().any(|it| name.to_string().starts_with(it)) {

@@ -20,8 +20,10 @@ const FIRST_TO_WAIT: [&str; 2] = ["native", "interop"];
 pub(crate) fn chore(args: Parser) -> Result<()> {
     let time = Stopwatch::start();
     let choice = Choice::parse(args)?;
-    let (steps, cases) = (choice.schedule(), &choice.cases);
-    let (soak, mut head_starts) = (Cell::new(None), Vec::new());
+    let steps = choice.schedule();
+    let cases = &choice.cases;
+    let soak = Cell::new(None);
+    let mut head_starts = Vec::new();
     let mut done: Vec<(&str, Elapsed)> = Vec::new();
     for (number, step) in (1..).zip(&steps) {
         let Step { name, what, .. } = step;
@@ -62,7 +64,8 @@ pub(crate) fn chore(args: Parser) -> Result<()> {
 
 /// Starts to compile what the chosen steps will need for wasm.
 fn start_builds(choice: &Choice) -> Result<Vec<HeadStart>> {
-    let (mut builds, purpose) = (Vec::new(), choice.cases.purpose());
+    let mut builds = Vec::new();
+    let purpose = choice.cases.purpose();
     if choice.has("build") {
         builds.extend(purpose.compilations());
     }

@@ -80,7 +80,8 @@ fn print_obstacles(backup: &Backup, is_packed: bool, output: &mut Output) {
 }
 
 fn print_storage(backup: &Backup, output: &mut Output) {
-    let (storage, revision) = (backup.storage(), backup.outline.revision);
+    let storage = backup.storage();
+    let revision = backup.outline.revision;
     // The free pages of a damaged file cannot be counted.
     if storage.is_damaged {
         return;
@@ -135,12 +136,10 @@ fn print_outline(outline: &Outline, output: &mut Output) {
         "bytes", "revision", "versions"
     );
     for key in outline.rows.iter().take(PRINTED) {
-        let (
-            Usage {
-                versions, bytes, ..
-            },
-            name,
-        ) = (key.usage, key.object.as_ref().unwrap_or(&key.key));
+        let Usage {
+            versions, bytes, ..
+        } = key.usage;
+        let name = key.object.as_ref().unwrap_or(&key.key);
         writeln!(
             output,
             "{bytes:>12} {:>9} {versions:>9}  {name}",

@@ -52,7 +52,8 @@ pub(crate) fn content_of(path: &Path) -> anyhow::Result<Content> {
     } else {
         Input::open(path)?
     };
-    let (start, name) = (input.peek(START_BYTES)?, input.name.clone());
+    let start = input.peek(START_BYTES)?;
+    let name = input.name.clone();
     match Packing::of(&start) {
         Some(Packing::Other(program)) => bail!(
             "{name} is compressed with {program}; unpack it first, or pipe its content into `glassraft open -'"
@@ -103,7 +104,8 @@ struct Search {
 impl Search {
     /// Searches an input for a backup, given the number of layers that have been unpacked to reach it.
     fn visit(&mut self, mut input: Input<'_>, layers: usize) -> anyhow::Result<()> {
-        let (start, name) = (input.peek(START_BYTES)?, input.name.clone());
+        let start = input.peek(START_BYTES)?;
+        let name = input.name.clone();
         match Packing::of(&start) {
             None if is_database(&start) => self.keep(input, &start, layers > 0),
             _ if layers == MAX_LAYERS => Ok(()),
@@ -145,7 +147,8 @@ impl Search {
         let mut archive = ZipArchive::new(whole).with_context(damaged)?;
         for place in 0..archive.len() {
             let file = archive.by_index(place).with_context(damaged)?;
-            let (name, size) = (inner_name(&outer, file.name_raw()), file.size());
+            let name = inner_name(&outer, file.name_raw());
+            let size = file.size();
             self.visit_listed(
                 Input::new(name, Some(size), file.take(size.saturating_add(1))),
                 layers,

@@ -37,7 +37,8 @@ pub(crate) fn no_open() -> Arg {
 /// # Errors
 /// The port is not free.
 pub(crate) fn page(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
-    let (port, opens) = (value(matches, "port"), !matches.get_flag("no-open"));
+    let port = value(matches, "port");
+    let opens = !matches.get_flag("no-open");
     run(async || {
         serve(
             &Class::new(Listen::default()),

@@ -87,7 +87,8 @@ fn system_of(matches: &ArgMatches) -> SystemKind {
 
 /// Starts the cluster that the options describe.
 fn start(matches: &ArgMatches) -> anyhow::Result<BlockingConsole> {
-    let (system, nodes) = (system_of(matches), value::<u8>(matches, "nodes"));
+    let system = system_of(matches);
+    let nodes = value::<u8>(matches, "nodes");
     let broken = ToBreak::read(matches, system)?;
     let is_manual = matches.get_flag("manual");
     ensure!(

@@ -77,7 +77,8 @@ pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             print_names()
         };
     }
-    let (seed, with_text) = (value(matches, "seed"), matches.get_flag("text"));
+    let seed = value(matches, "seed");
+    let with_text = matches.get_flag("text");
     let files: Vec<String> = values(matches, "files");
     anyhow::ensure!(
         !files.is_empty(),
@@ -107,7 +108,9 @@ fn print_names() -> anyhow::Result<ExitCode> {
     let built_in = built_in_scenes().map(|scene| (scene, None));
     for (scene, system) in built_in.chain(exercises) {
         let parsed = Scene::parse_on(scene.source, system).context(scene.name)?;
-        let (name, minutes, title) = (scene.name, parsed.minutes(), parsed.title());
+        let name = scene.name;
+        let minutes = parsed.minutes();
+        let title = parsed.title();
         writeln!(output, "{name:32} {minutes:2} min  {title}");
     }
     output.flush()?;
@@ -185,7 +188,8 @@ fn play_programs(
     let typed = command;
     let command = from_anywhere(command)?;
     let interrupted = interrupt::flag()?;
-    let (mut has_failed, mut has_doubt) = (false, false);
+    let mut has_failed = false;
+    let mut has_doubt = false;
     for file in files {
         let mut scene = Scene::parse_on(
             &read_lesson(file, Names::EXERCISES)?,
@@ -253,10 +257,8 @@ fn print_verdict(
             player.last_lines(),
         ),
     };
-    let (evidence, counted) = (
-        player.evidence().filter(|_| failure.is_some()),
-        figures(&player.player),
-    );
+    let evidence = player.evidence().filter(|_| failure.is_some());
+    let counted = figures(&player.player);
     let mut said = evidence.as_deref().map(without_events);
     if failure.as_ref().is_none_or(|found| found.is_certain) {
         said = said.or(result

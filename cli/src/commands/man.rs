@@ -52,7 +52,8 @@ For fish, add this to ~/.config/fish/config.fish:
 pub(crate) fn completions(mut program: Command, matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let shell: Shell = value(matches, "shell")
         .context("SHELL is missing; name your shell, as in `glassraft completions bash'")?;
-    let (name, mut script) = (program.get_name().to_owned(), Vec::new());
+    let name = program.get_name().to_owned();
+    let mut script = Vec::new();
     clap_complete::generate(shell, &mut program, name, &mut script);
     output::print(&String::from_utf8(script)?)
 }

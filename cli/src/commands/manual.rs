@@ -76,7 +76,8 @@ pub(crate) fn serve(typed: &str, port: Option<u16>, opens: bool) -> anyhow::Resu
 /// The address and the Markdown of a page or a section.
 fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
     let (path, anchor) = typed.split_once('#').unwrap_or((typed, ""));
-    let (name, pages) = (page_name(path), Embedded::get().manual);
+    let name = page_name(path);
+    let pages = Embedded::get().manual;
     let named = pages.iter().find(|(file, title, _)| {
         name.eq_ignore_ascii_case(page_name(file)) || name.eq_ignore_ascii_case(title)
     });
@@ -134,7 +135,8 @@ fn section<'a>(file: &str, text: &'a str, anchor: &str) -> Option<&'a str> {
 
 /// Markdown without the comments, which a browser does not show either.
 fn without_comments(markdown: &str) -> String {
-    let (mut text, mut is_open) = (String::new(), false);
+    let mut text = String::new();
+    let mut is_open = false;
     for line in markdown.lines() {
         let is_comment = is_open || line.trim_start().starts_with("<!--");
         is_open = is_comment && !line.contains("-->");

@@ -92,7 +92,8 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     if list_option::is_wanted(matches)? {
         return list_option::print(&Names::OPENED.items()?, matches);
     }
-    let (port, opens) = (value(matches, "port"), !matches.get_flag("no-open"));
+    let port = value(matches, "port");
+    let opens = !matches.get_flag("no-open");
     let keys_only = matches.get_flag("keys-only");
     let source: OsString = value(matches, "source")
         .context("FILE is missing; name the file or link that you want to open")?;

@@ -163,7 +163,8 @@ fn sheet(matches: &ArgMatches, shown: Shown, format: Format) -> anyhow::Result<S
 
 /// The text of a sheet. All answer keys follow the last variant, so that a teacher can take them off the pile.
 fn sheet_text(variants: impl Iterator<Item = Variant>, shown: Shown) -> String {
-    let (mut pages, mut keys) = (Vec::new(), Vec::new());
+    let mut pages = Vec::new();
+    let mut keys = Vec::new();
     for variant in variants {
         pages.extend(shown.question.then(|| variant.text(Wording::to_string)));
         keys.extend(shown.key.then(|| variant.key_text(Wording::to_string)));
@@ -183,10 +184,12 @@ fn questions_text(questions: &[Question], shown: Shown) -> String {
 
 fn questions_json(questions: &[Question], shown: Shown) -> Value {
     let each = questions.iter().map(|question| {
-        let (poll, mut object) = (question.poll(), json!({"kind": question.kind().key()}));
+        let poll = question.poll();
+        let mut object = json!({"kind": question.kind().key()});
         if shown.question {
             let nodes = question.rows().iter().map(|row| {
-                let (node, state) = (row.node().number(), fields_json(row.facts()));
+                let node = row.node().number();
+                let state = fields_json(row.facts());
                 let mut fields = json!({"node": node, "log": row.log(), "leads": row.is_leader(), "state": state});
                 if row.compacted() > 0 { fields["snapshot"] = row.compacted().into(); }
                 fields

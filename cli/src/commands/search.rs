@@ -60,7 +60,8 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     )?;
     let index = Index::from_json(corpus(ENGLISH)?.1, (language != ENGLISH).then_some(own))
         .map_err(|reason| anyhow!(reason))?;
-    let (mut results, base) = (index.search(&query), BaseUrl::read(matches));
+    let mut results = index.search(&query);
+    let base = BaseUrl::read(matches);
     for hit in &mut results {
         hit.address = base.join(&hit.address);
     }

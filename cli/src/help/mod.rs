@@ -57,7 +57,8 @@ impl Topic {
         let (file, anchor) = self
             .page
             .split_at(self.page.find('#').unwrap_or(self.page.len()));
-        let (name, address) = (page_name(file), glassraft_manual::address(file));
+        let name = page_name(file);
+        let address = glassraft_manual::address(file);
         format!(
             "Manual:\n  glassraft manual {name}{anchor}\n  \
              http://127.0.0.1:{PORT}/manual/{address}{anchor} (while the app runs)\n"
@@ -69,7 +70,8 @@ impl Topic {
 pub(crate) fn with_examples(command: Command) -> Command {
     let topic = Topic::of(&command);
     let notes = command.get_after_help().map(|text| format!("{text}\n\n"));
-    let (examples, reading) = (topic.examples(usize::MAX), topic.further_reading());
+    let examples = topic.examples(usize::MAX);
+    let reading = topic.further_reading();
     command.mut_args(with_aliases).after_help(format!(
         "{}{examples}\n{reading}",
         notes.unwrap_or_default()

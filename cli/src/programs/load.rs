@@ -58,7 +58,8 @@ impl Load {
     /// Ends the current interval. `running` has the processes of this cluster, by their numbers.
     pub(super) fn sample(&mut self, now: Micros, processes: &Processes, running: &[(NodeId, u64)]) {
         let mut lost_us = std::mem::take(&mut self.stalled_us);
-        let (before, mut threads) = (std::mem::take(&mut self.threads), processes.threads());
+        let before = std::mem::take(&mut self.threads);
+        let mut threads = processes.threads();
         for (node, number) in running {
             let mut usage = Usage::default();
             for thread in threads.remove(number).unwrap_or_default() {
@@ -162,8 +163,10 @@ mod tests {
     #[test]
     fn a_warm_up_keeps_the_excuse_that_a_long_spin_loses() {
         for (ran_us, lost_us) in [(1_300_000, 4_000_000), (6_000_000, 0)] {
-            let (mut load, mut spin) = (Load::default(), Spin::default());
-            (spin.span, spin.ran_us) = (0..10_000_000, ran_us);
+            let mut load = Load::default();
+            let mut spin = Spin::default();
+            spin.span = 0..10_000_000;
+            spin.ran_us = ran_us;
             load.samples.push((spin.span.clone(), 4_000_000));
             load.spins.insert((NodeId::new(1).unwrap(), 0), spin);
             assert_eq!(load.lost_us(&(0..10_000_000)), lost_us);

@@ -109,7 +109,8 @@ impl Processes {
             // The name is followed by the state, the parent and the group.
             stat.rsplit_once(") ")?.1.split(' ').nth(2)?.parse().ok()
         };
-        let (mut groups, mut folders) = (BTreeMap::new(), Vec::new());
+        let mut groups = BTreeMap::new();
+        let mut folders = Vec::new();
         for process in fs::read_dir("/proc").into_iter().flatten().flatten() {
             let Ok(id) = process.file_name().to_string_lossy().parse::<u32>() else {
                 continue;
@@ -196,8 +197,9 @@ impl Processes {
         process.stdin(Stdio::piped());
         process.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = process.spawn()?;
-        let (stdin, stdout, stderr) =
-            (child.stdin.take(), child.stdout.take(), child.stderr.take());
+        let stdin = child.stdin.take();
+        let stdout = child.stdout.take();
+        let stderr = child.stderr.take();
         // The process may end before the next line.
         let number = {
             let mut running = self.lock();
@@ -255,7 +257,8 @@ impl Processes {
                 }
             });
         }
-        let (processes, watcher) = (self.clone(), output(false));
+        let processes = self.clone();
+        let watcher = output(false);
         thread::spawn(move || {
             if let Some(status) = processes.watch(number) {
                 watcher.say(Said::Ended(status));
@@ -287,7 +290,8 @@ impl Output {
     fn pass_on(&mut self, mut text: String) -> bool {
         if self.since.elapsed() >= Duration::from_secs(1) {
             self.since = Instant::now();
-            (self.lines, self.reports) = (0, 0);
+            self.lines = 0;
+            self.reports = 0;
         }
         let is_error = self.is_error || text.starts_with(TOO_LONG);
         let is_report = is_error && text.starts_with('{') && Report::is_report(&text);
@@ -340,7 +344,8 @@ impl Output {
     }
 
     fn say(&self, said: Said) -> bool {
-        let (node, process) = (self.node, self.process);
+        let node = self.node;
+        let process = self.process;
         (self.listener)(Heard {
             node,
             process,

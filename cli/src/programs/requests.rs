@@ -109,7 +109,9 @@ impl Requests {
         &self,
         delay_in: impl Fn(&Range<Micros>) -> Option<Micros>,
     ) -> Option<Micros> {
-        let (mut all, mut possible, mut longest_us) = (0, 0, None);
+        let mut all = 0;
+        let mut possible = 0;
+        let mut longest_us = None;
         for ((_, name), tally) in &self.tallies {
             let delays = Vec::from_iter(tally.timeouts.iter().filter_map(&delay_in));
             // Every kind has to succeed once, except that a `cas` rightly fails whenever another client was faster.

@@ -46,10 +46,8 @@ pub(super) struct SpinFinder {
 impl SpinFinder {
     /// Ends an interval. Returns the spin that it belongs to.
     pub(super) fn sample(&mut self, interval: &Range<Micros>, usage: Usage) -> Option<&Spin> {
-        let (messages, length_us) = (
-            std::mem::take(&mut self.messages),
-            interval.end - interval.start,
-        );
+        let messages = std::mem::take(&mut self.messages);
+        let length_us = interval.end - interval.start;
         let is_ready_now = !self.has_started && messages > 0;
         self.has_started |= is_ready_now;
         let has_rested = 2 * (usage.ran_us + usage.waited_us) < length_us;

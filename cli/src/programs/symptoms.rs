@@ -173,7 +173,8 @@ impl Symptoms {
 
     /// Says that the programs send too much, if they have done so up to this time.
     pub(super) fn flood(&self, now: Micros) -> Option<String> {
-        let (Volume { lines, bytes }, seconds) = (&self.sent, now.div_ceil(1_000_000));
+        let Volume { lines, bytes } = &self.sent;
+        let seconds = now.div_ceil(1_000_000);
         let most = FLOOD_IN_ALL
             .max(FLOOD_PER_REQUEST * self.requests.count)
             .max(FLOOD_PER_SECOND * seconds);

@@ -153,7 +153,8 @@ impl Trials {
                 // A line that is impossible without another would end its fault too early.
                 match self.count_broken(&shorter, &plan, 0)? {
                     broken if broken >= times.max(TRIES / 2) => {
-                        (plan, times) = (shorter, broken);
+                        plan = shorter;
+                        times = broken;
                         on_shorter(&plan, times);
                     }
                     _ => first += length,
@@ -213,7 +214,9 @@ impl Trials {
         let (sender, reports) = channel();
         thread::scope(|scope| {
             for _ in 0..self.jobs {
-                let (sender, next, seeds) = (sender.clone(), &next, &seeds);
+                let sender = sender.clone();
+                let next = &next;
+                let seeds = &seeds;
                 scope.spawn(move || {
                     loop {
                         let seed = next.fetch_add(1, Ordering::Relaxed);
@@ -315,7 +318,8 @@ impl Trials {
 
 impl Broken {
     fn of(player: &ProgramPlayer, failure: &Failure) -> Self {
-        let (run, observer) = (player.player.run(), player.player.observer());
+        let run = player.player.run();
+        let observer = player.player.observer();
         if let Some((promise, event)) = observer.first_violation()
             && let Verdict::Violated { evidence, .. } = observer.verdict(promise)
         {
@@ -345,7 +349,8 @@ impl Broken {
 
 impl fmt::Display for RunReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (faults, operations) = (self.faults, self.operations);
+        let faults = self.faults;
+        let operations = self.operations;
         let mut separator = "; ";
         match &self.broken {
             None => match &self.doubt {

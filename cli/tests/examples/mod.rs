@@ -36,7 +36,8 @@ const FINDS_A_MISTAKE: [&str; 2] = ["--break", "diagnose trace"];
 fn the_examples_of_the_manual_work() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs");
     let read = |file: &str| fs::read_to_string(docs.join(file)).expect(file);
-    let (chapters, mut all) = (glassraft_manual::chapters(&read("SUMMARY.md")), Vec::new());
+    let chapters = glassraft_manual::chapters(&read("SUMMARY.md"));
+    let mut all = Vec::new();
     assert!(!chapters.is_empty());
     for chapter in chapters {
         let found = complaints(&read(&chapter.file));
@@ -64,7 +65,8 @@ fn each_help_has_examples_that_work_and_a_page_that_exists() {
         let help = |last| {
             text(&output(&Vec::from_iter(name.split_whitespace().chain([last])), b"").stdout)
         };
-        let (short, whole) = (help("-h"), help("--help"));
+        let short = help("-h");
+        let whole = help("--help");
         assert!(short.lines().count() <= 36, "{short}");
         assert!(!whole.contains("docs/"), "{whole}");
         let (_, end) = whole.split_once("\nExamples:\n").expect(name);
@@ -114,8 +116,10 @@ fn a_wrong_example_is_found() {
 
 /// What is wrong with the examples of a page, each with its line.
 fn complaints(markdown: &str) -> Vec<String> {
-    let (page, shell) = (Page::read(markdown), Shell::new());
-    let (mut found, mut printed) = (Vec::new(), None);
+    let page = Page::read(markdown);
+    let shell = Shell::new();
+    let mut found = Vec::new();
+    let mut printed = None;
     for block in &page.blocks {
         if let Err(error) = check(block, &shell, &mut printed) {
             found.push(format!("{}: {error}", block.line));

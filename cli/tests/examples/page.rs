@@ -21,7 +21,8 @@ pub(super) struct Block {
 
 impl Page {
     pub(super) fn read(markdown: &str) -> Self {
-        let (mut page, mut events) = (Self::default(), Parser::new(markdown).into_offset_iter());
+        let mut page = Self::default();
+        let mut events = Parser::new(markdown).into_offset_iter();
         while let Some((event, range)) = events.next() {
             let before = &markdown[..range.start];
             let line = || before.split('\n').count();

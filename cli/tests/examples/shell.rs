@@ -61,7 +61,8 @@ pub(super) fn without_running(command: &str) -> Result<String, String> {
 /// The commands of a script that call `glassraft`, with their continued lines and here-documents.
 pub(super) fn commands(script: &str) -> Vec<String> {
     let joined = script.replace("\\\n", "");
-    let (mut lines, mut found) = (joined.lines(), Vec::new());
+    let mut lines = joined.lines();
+    let mut found = Vec::new();
     while let Some(line) = lines.next() {
         let mut parts = vec![line.trim()];
         if let Some((_, quoted)) = line.split_once("<<") {
@@ -76,7 +77,9 @@ pub(super) fn commands(script: &str) -> Vec<String> {
 
 /// The words after `glassraft`, if a line calls it.
 fn arguments(line: &str) -> Option<Vec<String>> {
-    let (mut parts, mut word, mut quote) = (vec![Vec::new()], String::new(), None);
+    let mut parts = vec![Vec::new()];
+    let mut word = String::new();
+    let mut quote = None;
     for sign in line.chars().chain([' ']) {
         let is_operator = "|&;<>()".contains(sign);
         match quote {

@@ -339,7 +339,8 @@ fn a_port_forward_leads_to_one_member_and_values_can_be_hidden() {
 #[test]
 fn what_is_missing_for_a_secured_cluster_is_named() {
     let cluster = Secured::start();
-    let (url, flags) = (cluster.etcd.urls[0].as_str(), cluster.tls_flags());
+    let url = cluster.etcd.urls[0].as_str();
+    let flags = cluster.tls_flags();
     for (options, hint) in [
         (&["--attach", url, &flags[0]][..], "--cert and --key"),
         (&["--attach", &url.replace("https://", "")], "requires TLS"),

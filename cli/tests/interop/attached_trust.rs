@@ -145,7 +145,8 @@ fn issue(traits: &str, chain: &[Issued]) -> Issued {
 
 /// etcdctl retries a refused certificate until its time is up, so it begins with little time.
 fn etcdctl_accepts(url: &str, trusted: &str) -> bool {
-    let (mut is_accepted, mut limit_ms) = (false, 0);
+    let mut is_accepted = false;
+    let mut limit_ms = 0;
     wait_until("the verdict of etcdctl", || {
         limit_ms += 200;
         let output = Command::new("etcdctl")

@@ -478,10 +478,8 @@ fn a_timeout_during_a_stall_is_no_failure() {
 #[cfg(unix)]
 #[test]
 fn an_exercise_that_was_held_up_beside_another_is_repeated() {
-    let (folder, lesson) = (
-        tempfile::tempdir().expect("there is a place for it"),
-        one_echo("2s"),
-    );
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let lesson = one_echo("2s");
     // The second start fails, which shows that there was one.
     let once = format!(
         "open(__file__ + '.started', 'x'){}",

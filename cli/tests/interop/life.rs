@@ -157,7 +157,9 @@ impl Both {
 }
 
 fn etcd(member: &Member, flags: &str) -> String {
-    let (name, client, peer) = (&member.name, member.client_url(), member.peer_url());
+    let name = &member.name;
+    let client = member.client_url();
+    let peer = member.peer_url();
     format!(
         "etcd --name {name} --listen-client-urls {client} --advertise-client-urls {client} --listen-peer-urls {peer} \
              --initial-advertise-peer-urls {peer} --heartbeat-interval 50 --election-timeout 500 {flags}"
@@ -171,8 +173,10 @@ fn etcdctl(member: &Member, command: &str) -> String {
 #[test]
 fn the_life_of_a_cluster_has_the_outcomes_of_a_real_one() {
     let mut members = free_members(2).expect("there are free ports");
-    (members[0].name, members[1].name) = ("oak".to_owned(), "elm".to_owned());
-    let (oak, elm) = (&members[0], &members[1]);
+    members[0].name = "oak".to_owned();
+    members[1].name = "elm".to_owned();
+    let oak = &members[0];
+    let elm = &members[1];
     let mut both = Both {
         console: BlockingConsole::new(
             Setup {
@@ -195,7 +199,8 @@ fn the_life_of_a_cluster_has_the_outcomes_of_a_real_one() {
     }
 
     for member in &members {
-        let (name, peer) = (&member.name, member.peer_url());
+        let name = &member.name;
+        let peer = member.peer_url();
         let restore = format!(
             "etcdutl snapshot restore a.db --name {name} --data-dir {name}.new {pair} \
              --initial-advertise-peer-urls {peer} --bump-revision 100 --mark-compacted"

@@ -69,10 +69,8 @@ fn shapes(url: &str) -> BTreeSet<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dashboard_finds_the_series_of_a_real_etcd() {
-    let (live, etcd) = (
-        Live::start(&["--nodes", "3"]),
-        RealEtcd::start(3).expect("etcd is installed"),
-    );
+    let live = Live::start(&["--nodes", "3"]);
+    let etcd = RealEtcd::start(3).expect("etcd is installed");
     live.act("until leader");
     // Only a leader measures round trips here.
     let mut leading = live.urls().into_iter();
@@ -109,7 +107,8 @@ fn all_methods_of_a_real_etcd_are_counted_from_the_start() {
         };
         series(url).into_keys().filter(is_counted).collect()
     };
-    let (ours, theirs) = (counted(&live.urls()[0]), counted(&etcd.urls[0]));
+    let ours = counted(&live.urls()[0]);
+    let theirs = counted(&etcd.urls[0]);
     let different: Vec<_> = ours.symmetric_difference(&theirs).collect();
     assert!(different.is_empty(), "{different:?}");
 }

@@ -152,7 +152,8 @@ fn files_that_do_not_fit_are_named() {
         let options = ["--cert-file", certificate, "--key-file", key];
         Live::fail(&[&options[..], more].concat())
     };
-    let (certificate, key) = (file("server.crt"), file("server.key"));
+    let certificate = file("server.crt");
+    let key = file("server.key");
     for (output, expected) in [
         (
             Live::fail(&["--cert-file", &certificate]),

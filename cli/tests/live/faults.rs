@@ -19,7 +19,8 @@ async fn count(urls: Vec<String>, number: usize, until: Instant) -> u64 {
     let mut client = Client::connect(urls, Some(options))
         .await
         .expect("the addresses are valid");
-    let (mut next, mut acknowledged) = (1, 0);
+    let mut next = 1;
+    let mut acknowledged = 0;
     while Instant::now() < until {
         if client
             .put(format!("/count/{number}"), next.to_string(), None)

@@ -389,7 +389,8 @@ fn jobs_in_the_background_are_heard() {
 #[test]
 fn a_node_says_by_any_name_how_it_is() {
     let live = Live::start(&["--nodes", "1"]);
-    let (node, host) = (&live.urls()[0], [("Host", "etcd.test")]);
+    let node = &live.urls()[0];
+    let host = [("Host", "etcd.test")];
     let status = |path: &str| get(&format!("{node}{path}"), &host).map(|answer| answer.status);
     assert_eq!(status("/health"), Some(200));
     assert_eq!(status("/metrics"), Some(200));

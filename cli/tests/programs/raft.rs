@@ -180,7 +180,8 @@ impl Raft {
 
     /// Saves first: what others hear of this node must still be true after a restart.
     fn publish(&mut self) {
-        let (term, log) = (self.current_term, &self.log);
+        let term = self.current_term;
+        let log = &self.log;
         let saved = Some((term, self.voted_for.clone(), log.clone()));
         if saved != self.saved {
             self.save().expect("the folder can be written to");
@@ -197,7 +198,8 @@ impl Raft {
     }
 
     fn handle(&mut self, message: &Value) {
-        let (sender, body) = (text(&message["src"]), &message["body"]);
+        let sender = text(&message["src"]);
+        let body = &message["body"];
         let kind = text(&body["type"]);
         let is_request = ["read", "write", "cas"].contains(&kind);
         if !is_request && number(&body["term"]) > self.current_term {
@@ -429,7 +431,8 @@ impl Raft {
     }
 
     fn apply(&mut self, entry: &Value) {
-        let (client, request) = (&entry["request"]["src"], &entry["request"]["body"]);
+        let client = &entry["request"]["src"];
+        let request = &entry["request"]["body"];
         // The network may have delivered a request twice on its way to the leader.
         let msg_id = number(&request["msg_id"]);
         let last_msg_id = self.last_msg_id.get(text(client));

@@ -64,10 +64,8 @@ fn experiments(language: &Language) -> Vec<Entry> {
 }
 
 fn what_ifs(language: &Language) -> Result<Vec<Entry>> {
-    let (texts, search) = (
-        language.plain_messages("what_happens_if"),
-        language.plain_messages("search_actions"),
-    );
+    let texts = language.plain_messages("what_happens_if");
+    let search = language.plain_messages("search_actions");
     let read = |message: &str| {
         let (name, _) = message.strip_suffix('?')?.split_once(" = ")?;
         let ending = texts

@@ -19,7 +19,9 @@ pub(crate) fn blocks(markdown: &str) -> Vec<Block> {
     let options = Options::ENABLE_TABLES
         | Options::ENABLE_TASKLISTS
         | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
-    let (mut found, mut text, mut lists) = (Vec::new(), String::new(), 0);
+    let mut found = Vec::new();
+    let mut text = String::new();
+    let mut lists = 0;
     for event in Parser::new_ext(markdown, options) {
         match event {
             Event::Text(words) | Event::Code(words) | Event::Html(words) => text.push_str(&words),

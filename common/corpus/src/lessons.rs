@@ -94,7 +94,8 @@ impl File {
         let has_pauses = self
             .setting("system")
             .is_none_or(|systems| !systems.contains(','));
-        let (mut pauses, mut place) = (Vec::new(), None);
+        let mut pauses = Vec::new();
+        let mut place = None;
         for block in self
             .blocks
             .iter()

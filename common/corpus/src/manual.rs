@@ -35,7 +35,8 @@ pub(crate) fn entries(others: &[Entry]) -> Result<Vec<Entry>> {
 }
 
 fn page(chapter: &Chapter, markdown: &str, changes: &[&str]) -> Vec<Entry> {
-    let (all, mut found) = (headings(markdown), Vec::new());
+    let all = headings(markdown);
+    let mut found = Vec::new();
     for (at, heading) in all.iter().enumerate() {
         let mut section = Entry {
             kind: Kind::Manual,

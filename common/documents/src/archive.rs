@@ -66,7 +66,8 @@ pub fn unpack(
             "unpacking it would exceed the limit of {MAX_FILES} files"
         ));
     }
-    let (mut names, mut size) = (Vec::new(), 0_usize);
+    let mut names = Vec::new();
+    let mut size = 0_usize;
     for index in 0..archive.len() {
         let file = archive.by_index_raw(index).map_err(damaged)?;
         size = size.saturating_add(usize::try_from(file.size()).unwrap_or(usize::MAX));
@@ -105,7 +106,8 @@ fn content(archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {
     let file = archive
         .by_index(index)
         .map_err(|error| format!("it cannot be unpacked ({error})"))?;
-    let (size, mut bytes) = (file.size(), Vec::new());
+    let size = file.size();
+    let mut bytes = Vec::new();
     // The limits were checked against the declared size, which may be false.
     match file.take(size + 1).read_to_end(&mut bytes) {
         Ok(read) if read as u64 == size => Ok(bytes),

@@ -37,7 +37,8 @@ impl Server {
     ) -> Result<Self> {
         let address = listener.local_addr()?;
         let stopped = Arc::new(AtomicBool::new(false));
-        let (should_stop, answer) = (Arc::clone(&stopped), Arc::new(answer));
+        let should_stop = Arc::clone(&stopped);
+        let answer = Arc::new(answer);
         let accepting = thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 if should_stop.load(Ordering::Relaxed) {

@@ -37,11 +37,13 @@ pub(crate) fn translations(
 /// Finds the mistakes of editing by hand. `polib` reports no line, cuts off the last byte of a text whose closing quote
 /// is missing, and joins entries that no empty line separates.
 fn check_lines(source: &str) -> Result<()> {
-    let (mut context, mut has_translation) = (None, false);
+    let mut context = None;
+    let mut has_translation = false;
     for (number, line) in (1_usize..).zip(source.lines()) {
         let (keyword, text) = line.split_at(line.find('"').unwrap_or(line.len()));
         if line.is_empty() {
-            (context, has_translation) = (None, false);
+            context = None;
+            has_translation = false;
         } else if keyword == "msgctxt " {
             context = Some(text.trim_matches('"'));
         }

@@ -24,7 +24,8 @@ impl Article<'_> {
         let has_anchors = links.address(self.source) == self.page;
         let mut target = |written: &str| escape(&links.target(self.source, self.page, written));
         let mut anchors = headings(markdown).into_iter().map(|it| it.anchor);
-        let (mut events, mut adapted) = (parse(markdown), Vec::new());
+        let mut events = parse(markdown);
+        let mut adapted = Vec::new();
         let mut is_in_link = false;
         while let Some(event) = events.next() {
             let markup = match event {
@@ -54,7 +55,8 @@ impl Article<'_> {
                     }
                 }
                 Event::Code(code) if !is_in_link && is_app_address(&code) => {
-                    let (top, fragment) = (to_top(self.page), escape(&code));
+                    let top = to_top(self.page);
+                    let fragment = escape(&code);
                     format!(r#"<a href="{top}{APP}{fragment}"><code>{fragment}</code></a>"#)
                 }
                 other => {

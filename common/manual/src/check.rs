@@ -8,10 +8,13 @@ use crate::redirects::{Place, Redirect};
 
 /// The links that lead nowhere. Each line of `released` has the address of a page, followed by its anchors.
 pub(crate) fn broken_links(files: &BTreeMap<String, Vec<u8>>, released: &str) -> Vec<String> {
-    let (mut places, mut links) = (BTreeSet::new(), Vec::new());
+    let mut places = BTreeSet::new();
+    let mut links = Vec::new();
     for (page, content) in files {
         places.insert((page.clone(), ""));
-        if let (true, Ok(html)) = (page.ends_with(".html"), str::from_utf8(content)) {
+        if page.ends_with(".html")
+            && let Ok(html) = str::from_utf8(content)
+        {
             places.extend(values(html, " id=\"").map(|id| (page.clone(), id)));
             let targets = values(html, " href=\"").chain(values(html, " src=\""));
             links.extend(targets.map(|link| (page.as_str(), link.to_owned())));

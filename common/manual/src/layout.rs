@@ -20,7 +20,8 @@ impl Page<'_> {
         let place = chapters.iter().position(|it| self.is(it));
         let neighbours = [(-1, "prev", "Previous"), (1, "next", "Next")].map(|(by, rel, word)| {
             let chapter = chapters.get(place?.checked_add_signed(by)?)?;
-            let (href, title) = (self.href(chapter), escape(&chapter.title));
+            let href = self.href(chapter);
+            let title = escape(&chapter.title);
             Some(format!(
                 r#"<a rel="{rel}" href="{href}"><small>{word}</small> {title}</a>"#
             ))
@@ -59,13 +60,15 @@ impl Page<'_> {
 
     /// A chapter in the contents, with its sections if it is this page.
     fn item(&self, chapter: &Chapter) -> String {
-        let (href, title) = (self.href(chapter), escape(&chapter.title));
+        let href = self.href(chapter);
+        let title = escape(&chapter.title);
         if !self.is(chapter) {
             return format!(r#"<li><a href="{href}">{title}</a></li>"#);
         }
         let mut sections = String::new();
         for heading in self.headings.iter().filter(|it| it.level == 2) {
-            let (anchor, words) = (&heading.anchor, escape(&heading.title));
+            let anchor = &heading.anchor;
+            let words = escape(&heading.title);
             sections += &format!(r##"<li><a href="#{anchor}">{words}</a></li>"##);
         }
         format!(r#"<li><a href="{href}" aria-current="page">{title}</a><ul>{sections}</ul></li>"#)

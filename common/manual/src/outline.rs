@@ -38,7 +38,8 @@ pub(crate) fn parse(markdown: &str) -> Parser<'_> {
 
 /// The chapters in the text of `docs/SUMMARY.md`, in their order.
 pub fn chapters(summary: &str) -> Vec<Chapter> {
-    let (mut found, mut part) = (Vec::new(), String::new());
+    let mut found = Vec::new();
+    let mut part = String::new();
     let mut events = parse(summary);
     while let Some(event) = events.next() {
         match event {
@@ -83,7 +84,8 @@ pub fn headings(markdown: &str) -> Vec<Heading> {
         if let Event::Start(Tag::Heading { level, .. }) = event {
             let inner = events.by_ref().map(|(inner, _)| inner);
             let title = words_until(TagEnd::Heading(level), inner);
-            let (mut unique, mut repeats) = (anchor(&title), 0);
+            let mut unique = anchor(&title);
+            let mut repeats = 0;
             while found.iter().any(|earlier| earlier.anchor == unique) {
                 repeats += 1;
                 unique = format!("{}-{repeats}", anchor(&title));

@@ -113,7 +113,8 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
     if is_picture(source) {
         return fs::read(root.join(source));
     }
-    let (mut text, page) = (read(root, source)?, &links.address(source));
+    let mut text = read(root, source)?;
+    let page = &links.address(source);
     if source.starts_with("docs/exercises/") {
         text = with_heading(&text).unwrap_or(text);
     }
@@ -122,7 +123,8 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
         let article = Article { root, source, page };
         (headings(&text), article.render(&text, links))
     } else {
-        let (name, code) = (escape(source), escape(&text));
+        let name = escape(source);
+        let code = escape(&text);
         let listing =
             format!(r#"<h1>{name}</h1><pre data-file="{name}"><code>{code}</code></pre>"#);
         (Vec::new(), listing)
@@ -139,16 +141,19 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
 /// What stands at the address of a page that has moved. `manual.js` follows the link in the list item that has the wanted anchor,
 /// or else the first link.
 fn forwarding_page(root: &Path, moved: Redirect, chapters: &[Chapter]) -> String {
-    let (address, title) = (&moved.old.address(), &title_of(root, moved.new));
+    let address = &moved.old.address();
+    let title = &title_of(root, moved.new);
     let link = |place: Place| {
-        let (top, words) = (to_top(address), escape(&title_of(root, place)));
+        let top = to_top(address);
+        let words = escape(&title_of(root, place));
         format!(r#"<a href="{top}{}">{words}</a>"#, place.address())
     };
     let mut sections = String::new();
     for Redirect { old, new } in moved_sections(moved.old.file) {
         sections += &format!(r#"<li id="{}">{}</li>"#, old.anchor, link(new));
     }
-    let (heading, target) = (escape(title), link(moved.new));
+    let heading = escape(title);
+    let target = link(moved.new);
     let shown = Page {
         address,
         title,
@@ -180,7 +185,8 @@ fn with_heading(exercise: &str) -> Option<String> {
 fn whole(root: &Path, chapters: &[Chapter], links: &mut Links<'_>) -> Result<String> {
     let mut body = String::new();
     for chapter in chapters {
-        let (source, page) = (&format!("docs/{}", chapter.file), WHOLE);
+        let source = &format!("docs/{}", chapter.file);
+        let page = WHOLE;
         body += &Article { root, source, page }.render(&read(root, source)?, links);
     }
     let shown = Page {

@@ -44,7 +44,8 @@ fn every_link_and_released_address_leads_somewhere_without_the_repository() {
 #[test]
 fn a_link_leads_to_a_chapter_to_the_app_or_to_a_source_file() {
     let target = |repository, chapter: &str, written| {
-        let (mut known, source) = (links(repository), format!("docs/{chapter}"));
+        let mut known = links(repository);
+        let source = format!("docs/{chapter}");
         known.target(&source, &known.address(&source), written)
     };
     for (chapter, written, adapted) in [

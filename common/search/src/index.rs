@@ -114,7 +114,8 @@ impl Index {
             *count += 1;
             *count <= most
         });
-        let (mut distinct, mut repeated) = (Vec::<&Ranked>::new(), Vec::new());
+        let mut distinct = Vec::<&Ranked>::new();
+        let mut repeated = Vec::new();
         for found in varied.take(MAX_RESULTS) {
             let entry = &self.entries[found.entry];
             if distinct

@@ -190,8 +190,10 @@ impl Reader<'_> {
 
     /// Interprets a word of the query. `is_open` says that the user may still be typing it.
     fn word(&self, text: &str, language: &Language, is_open: bool) -> Word {
-        let (bare, is_known) = (folded(text), self.knows(text));
-        let (mut stems, mut likelihood) = (self.stems(text), 1.0);
+        let bare = folded(text);
+        let is_known = self.knows(text);
+        let mut stems = self.stems(text);
+        let mut likelihood = 1.0;
         let has_digit = text.contains(|sign: char| sign.is_ascii_digit());
         let is_found = stems.iter().any(|stem| self.passages.has(stem));
         let mut is_ignored =
@@ -202,12 +204,11 @@ impl Reader<'_> {
             BTreeSet::new()
         };
         if !is_known && !completions.is_empty() {
-            (stems, likelihood) = (completions.clone(), COMPLETION);
+            stems = completions.clone();
+            likelihood = COMPLETION;
         } else if !is_known && !has_digit {
-            (stems, likelihood) = (
-                self.vocabulary.stems_where(|word| is_mistyped(&bare, word)),
-                CORRECTION,
-            );
+            stems = self.vocabulary.stems_where(|word| is_mistyped(&bare, word));
+            likelihood = CORRECTION;
             let is_meant =
                 |word: &str| is_mistyped(&bare, word) || is_open && word.starts_with(&bare);
             // The vocabulary also has the ignored words that are part of a listed phrase.

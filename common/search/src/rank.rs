@@ -108,7 +108,8 @@ fn rank_with(
     for (entry, rows) in &by_entry {
         by_whole.entry(whole(*entry)).or_default().extend(rows);
     }
-    let (mut ranked, mut emphases) = (Vec::new(), BTreeMap::new());
+    let mut ranked = Vec::new();
+    let mut emphases = BTreeMap::new();
     for (&entry, rows) in &by_entry {
         if let Some(found) = judge.entry(entry, rows, entries[entry].is_on_screen()) {
             let emphasis = emphases
@@ -237,7 +238,9 @@ impl Judge<'_> {
         } else {
             chosen.clone()
         };
-        let (mut covered, mut all, mut words) = (0.0, 0.0, 0.0);
+        let mut covered = 0.0;
+        let mut all = 0.0;
+        let mut words = 0.0;
         for &at in &self.wanted {
             let likelihood = covering
                 .iter()

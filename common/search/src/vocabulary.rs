@@ -38,7 +38,8 @@ pub(crate) fn is_mistyped(typed: &str, word: &str) -> bool {
     if !begins_alike && typed.chars().next_back() != word.chars().next_back() {
         return false;
     }
-    let (typed_letters, letters) = (typed.chars().count(), word.chars().count());
+    let typed_letters = typed.chars().count();
+    let letters = word.chars().count();
     if typed_letters.abs_diff(letters) > 1
         || typed_letters < 3
         || strsim::osa_distance(typed, word) != 1

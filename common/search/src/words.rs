@@ -49,7 +49,8 @@ pub(crate) fn words(text: &str) -> Vec<String> {
     let plain = SPELLED_OUT
         .iter()
         .fold(lower, |rest, (signs, word)| rest.replace(signs, word));
-    let (mut found, mut before) = (Vec::<String>::new(), None);
+    let mut found = Vec::<String>::new();
+    let mut before = None;
     for sign in plain.chars() {
         let script = Script::of_sign(sign);
         match (script, found.last_mut()) {

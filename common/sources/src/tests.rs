@@ -38,7 +38,8 @@ fn assert_refused(reason: &str, change: impl FnOnce(&Path)) {
 
 #[test]
 fn an_app_fits_another_copy_of_its_sources() {
-    let (first, second) = (built(), built());
+    let first = built();
+    let second = built();
     for unrelated in ["README.md", "core/.DS_Store", "core/src/lib.rs~"] {
         write(second.path(), unrelated, "more");
     }

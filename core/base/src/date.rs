@@ -31,7 +31,8 @@ impl Date {
             return None;
         }
         let mut year = since_year_0 / CYCLE_DAYS * 400;
-        let (mut month, mut day) = (1, since_year_0 % CYCLE_DAYS + 1);
+        let mut month = 1;
+        let mut day = since_year_0 % CYCLE_DAYS + 1;
         while day > 337 + days_of(2, year) {
             day -= 337 + days_of(2, year);
             year += 1;
@@ -52,7 +53,8 @@ impl Date {
 
     /// The time of day, such as `08:36:50`.
     pub fn clock(self) -> String {
-        let (minute, second) = (self.second / 60, self.second % 60);
+        let minute = self.second / 60;
+        let second = self.second % 60;
         format!("{:02}:{:02}:{second:02}", minute / 60, minute % 60)
     }
 }

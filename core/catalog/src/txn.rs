@@ -145,7 +145,8 @@ fn check(catalog: &Catalog, txn: &TxnRequest, path: &TxnPath) -> Result<(), Erro
 /// the lease fails if the transaction has already deleted the key. A real etcd server then
 /// stops with "unexpected error during txn".
 fn may_fail_midway(txn: &TxnRequest, path: &TxnPath) -> bool {
-    let (mut keeps, mut deletes) = (false, false);
+    let mut keeps = false;
+    let mut deletes = false;
     let visited = visit_ops(txn, &mut path.0.iter().copied(), &mut |op| {
         match op {
             RequestUnion::Put(put) => keeps |= put.ignore_value || put.ignore_lease,

@@ -382,23 +382,28 @@ impl Watcher {
             return;
         }
         let mut events = Vec::new();
-        let (mut revisions, mut last) = (0, 0);
-        let (mut next, mut state) = (catalog.revision() + 1, WatcherState::Synced);
+        let mut revisions = 0;
+        let mut last = 0;
+        let mut next = catalog.revision() + 1;
+        let mut state = WatcherState::Synced;
         for version in catalog.changes_since(self.next_revision) {
             if !self.wants(version) {
                 continue;
             }
             let revision = version.kv.mod_revision;
             if revision != last {
-                (revisions, last) = (revisions + 1, revision);
+                revisions = revisions + 1;
+                last = revision;
                 if revisions > MAX_WATCH_REVISIONS {
-                    (next, state) = (revision, WatcherState::Unsynced);
+                    next = revision;
+                    state = WatcherState::Unsynced;
                     break;
                 }
             }
             events.extend(self.event(catalog, version));
         }
-        (self.next_revision, self.state) = (next, state);
+        self.next_revision = next;
+        self.state = state;
         self.send(events, catalog.revision(), header, send);
     }
 
@@ -438,7 +443,8 @@ fn send_fragments(whole: WatchResponse, limit_bytes: usize, send: &mut impl FnMu
     let events = std::mem::take(&mut empty.events);
     empty.fragment = true;
     let empty_bytes = empty.encoded_len();
-    let (mut part, mut bytes) = (empty.clone(), empty_bytes);
+    let mut part = empty.clone();
+    let mut bytes = empty_bytes;
     for event in events {
         let event_bytes = event_bytes(&event);
         if !part.events.is_empty() && bytes + event_bytes >= limit_bytes {

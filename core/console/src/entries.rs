@@ -113,7 +113,8 @@ impl ConsoleEntry {
     /// Ends the output with the number of omitted lines.
     fn tell_omitted(&mut self) {
         if self.omitted_lines > 0 {
-            let (omitted, kept) = (self.omitted_lines, self.output.len());
+            let omitted = self.omitted_lines;
+            let kept = self.output.len();
             self.output.push(OutputLine {
                 stream: StdStream::Stderr,
                 text: format!("… {omitted} more lines; the console keeps only {kept}"),

@@ -160,7 +160,8 @@ impl Player {
     }
 
     fn start_wait(&self, run: &Run) -> Result<ConditionWait, PlaybackError> {
-        let (frame, now) = (run.frame(), run.now());
+        let frame = run.frame();
+        let now = run.now();
         match &self.until {
             None => Ok(ConditionWait::new(
                 Condition::Quiet.into(),

@@ -185,7 +185,8 @@ impl Console {
     /// Polls each running command that is not paused. A request to the console may affect any command, so polling then starts over.
     fn poll_running(&mut self, run: &mut Run) {
         let _reported_by_show = self.observe(run);
-        let (mut index, mut rounds) = (0, 0);
+        let mut index = 0;
+        let mut rounds = 0;
         while let Some(command) = self.running.get_mut(index) {
             if self.state.is_paused(command.entry) {
                 index += 1;
@@ -214,7 +215,8 @@ impl Console {
                 self.kill(run, id, error.into());
             }
             if has_asked {
-                (index, rounds) = (0, rounds + 1);
+                index = 0;
+                rounds = rounds + 1;
             }
         }
     }
@@ -280,7 +282,8 @@ impl Console {
     /// input gets the lines after its own.
     pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
         let system = run.setup().system_kind();
-        let (commands, cleaned) = (text_commands(system, text), clean_text(text));
+        let commands = text_commands(system, text);
+        let cleaned = clean_text(text);
         let typed: Vec<&str> = cleaned.lines().collect();
         let place = |command: &TextCommand| Place {
             node: command.node_or(node),

@@ -42,7 +42,8 @@ impl Patience {
         run: &Run,
         console: &Console,
     ) -> Result<Micros, CommandOutput> {
-        let (now, last) = (run.now(), self.started_at + MAX_TIME_US);
+        let now = run.now();
+        let last = self.started_at + MAX_TIME_US;
         self.planned_until = console
             .next_deadline()
             .unwrap_or(self.planned_until.min(now));

@@ -89,7 +89,8 @@ impl Entries {
             line_of_before: line,
         });
         if first.known.before.is_none() {
-            (first.known.before, first.line_of_before) = (stated.before, line);
+            first.known.before = stated.before;
+            first.line_of_before = line;
         }
         let agrees = first.known.command == stated.command
             && stated

@@ -101,7 +101,8 @@ impl Test {
     /// How the nodes stand after each of these ascending lines. This takes as long as one [`Self::moment`].
     #[must_use]
     pub fn lane_states(&self, lines: &[u32]) -> Vec<Vec<LaneState>> {
-        let (mut replay, mut events) = (Replay::new(self), self.events.iter().peekable());
+        let mut replay = Replay::new(self);
+        let mut events = self.events.iter().peekable();
         let after = |line: &u32| {
             while let Some(event) = events.next_if(|next| next.line <= *line) {
                 replay.take(event);

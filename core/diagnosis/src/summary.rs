@@ -37,7 +37,8 @@ impl<'a> Summary<'a> {
                 findings.is_empty(),
             )
         });
-        let (mut mistakes, mut places) = (Vec::new(), BTreeMap::<Topic, usize>::new());
+        let mut mistakes = Vec::new();
+        let mut places = BTreeMap::<Topic, usize>::new();
         for &test in &order {
             for &example in &tests[test].1 {
                 let place = *places.entry(example.topic()).or_insert(mistakes.len());

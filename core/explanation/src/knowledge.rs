@@ -132,7 +132,8 @@ impl NodeObserver {
 
     /// Reads the events that are new. It has to be the same run each time.
     pub fn read(&mut self, run: &Run) {
-        let (trace, dropped) = (run.trace(), run.trace().dropped());
+        let trace = run.trace();
+        let dropped = run.trace().dropped();
         if !(dropped..=trace.len()).contains(&self.frame.events) {
             *self = Self::new(run, self.node);
         }
@@ -172,7 +173,8 @@ impl NodeObserver {
     /// What the node knows at a moment of the run; `None` if it does not exist yet.
     #[must_use]
     pub fn knowledge(&self, run: &Run, frame: &Frame, now: Micros) -> Option<Knowledge> {
-        let (own, options) = (frame.node(self.node)?, &run.setup().options);
+        let own = frame.node(self.node)?;
+        let options = &run.setup().options;
         let heartbeat_us = frame.raft_settings().heartbeat_us().map_or(
             options.tick_us * u64::from(options.heartbeat_ticks),
             Micros::from,
@@ -249,7 +251,10 @@ impl NodeObserver {
         {
             return;
         }
-        if let (Some(source), true) = (self.source.take(), std::mem::take(&mut self.notices)) {
+        let notices = std::mem::take(&mut self.notices);
+        if let Some(source) = self.source.take()
+            && notices
+        {
             self.observations.push_back(Observation {
                 events: id.0 + 1,
                 at: event.at,

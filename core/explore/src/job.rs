@@ -81,7 +81,8 @@ impl Visitor for Collector<'_> {
     const WANTS_PARTS: bool = false;
 
     fn visit(&mut self, state: &State, _: &[Part], gaps: &mut Vec<Gap>) {
-        let (model, found) = (self.model, &mut self.found);
+        let model = self.model;
+        let found = &mut self.found;
         let words = &state.cluster[..=model.size];
         found.work += 1;
         let recent = match &mut self.recent[(hash(words) >> 40) as usize % MAX_RECENT] {
@@ -111,7 +112,8 @@ impl Visitor for Collector<'_> {
         {
             return;
         }
-        let (target, room) = (recent.target, self.messages - state.delayed.count());
+        let target = recent.target;
+        let room = self.messages - state.delayed.count();
         let variants = match target {
             Target::Known(cluster) => Some(&self.seen.variants[cluster]),
             Target::New(_) => None,
@@ -156,13 +158,12 @@ impl Job<'_> {
             recent: [None; MAX_RECENT],
             found: Found::default(),
         };
-        let (mut gaps, mut members) = (Vec::new(), Vec::new());
+        let mut gaps = Vec::new();
+        let mut members = Vec::new();
         let mut steps = Steps::new(model, &mut gaps, &mut collector);
         for group in self.groups.clone().map(|group| seen.groups[id(group)]) {
-            let (cluster, first) = (
-                seen.cluster(group.cluster),
-                steps.visitor.found.successors.len(),
-            );
+            let cluster = seen.cluster(group.cluster);
+            let first = steps.visitor.found.successors.len();
             members.clear();
             members.extend(seen.members(group));
             // The smallest sets come first, so a way delays no message that it does not need.

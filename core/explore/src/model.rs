@@ -173,7 +173,8 @@ impl Model {
         let terms = cluster[..self.size]
             .iter()
             .map(|node| self.outlooks[*node as usize].lowest_term_to_lead);
-        let (mut past, lowest) = (cluster[self.size], terms.fold(u32::MAX, u32::min));
+        let mut past = cluster[self.size];
+        let lowest = terms.fold(u32::MAX, u32::min);
         if self.oldest_terms[past as usize] < lowest.into() {
             let key = [past, lowest];
             past = *self.forgotten.get(key).ok_or(Gap::Forgotten(key))?;
@@ -217,7 +218,8 @@ impl Model {
         cluster: &Cluster,
         delayed: Delayed,
     ) -> Result<Option<Delayed>, Gap> {
-        let (mut least, mut renamings) = (None, form.renamings);
+        let mut least = None;
+        let mut renamings = form.renamings;
         while renamings != 0 {
             let mut renamed = Delayed::EMPTY;
             for message in delayed.iter() {

@@ -114,10 +114,8 @@ impl Learner {
                 let envelope = self.model.inputs[message].envelope();
                 let essence = envelope.and_then(|whole| self.stepper.essence(whole, term, role));
                 let result = essence.map_or(NONE, |rest| self.add_message(rest));
-                let (row, inputs) = (
-                    &mut self.model.essences[stance as usize],
-                    self.model.addresses.len(),
-                );
+                let row = &mut self.model.essences[stance as usize];
+                let inputs = self.model.addresses.len();
                 self.model.value_bytes += ((inputs - row.len()) * size_of::<Option<Id>>()) as u64;
                 row.resize(inputs, None);
                 row[message as usize] = Some(result);

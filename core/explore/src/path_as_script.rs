@@ -87,15 +87,20 @@ impl<'a> Writer<'a> {
 
     /// The lines of a step: those that prepare its faults, the one that starts it, and those that end the faults.
     fn step(&mut self, parts: &[Part], later: &[Vec<Part>]) -> String {
-        let (mut lines, mut afterwards) = (Vec::new(), Vec::new());
-        let (mut cause, mut waits, mut heals) = (None, false, false);
+        let mut lines = Vec::new();
+        let mut afterwards = Vec::new();
+        let mut cause = None;
+        let mut waits = false;
+        let mut heals = false;
         for part in parts {
             match *part {
                 Part::Released(message) => (cause, waits) = (Some(self.release(message)), true),
                 Part::Earlier(message) => {
                     let envelope = self.envelope(message);
                     lines.push(format!("cut {} > {}", envelope.to, envelope.from));
-                    (cause, waits, heals) = (hand(envelope), true, true);
+                    cause = hand(envelope);
+                    waits = true;
+                    heals = true;
                 }
                 Part::Lost(message) => {
                     // `stand` names the requests that are not lost.
@@ -107,7 +112,8 @@ impl<'a> Writer<'a> {
                 }
                 Part::Delayed(message) => lines.push(self.hold(message, later)),
                 Part::Input { node, input } => {
-                    let (state, given) = (&self.model.nodes[node], &self.model.inputs[input]);
+                    let state = &self.model.nodes[node];
+                    let given = &self.model.inputs[input];
                     let transition = self.model.transitions.get([node, input]);
                     waits |= given.envelope().is_some()
                         && transition.is_some_and(|known| known.has_unawaited_write);
@@ -207,10 +213,8 @@ impl<'a> Writer<'a> {
         let link = |held: Id| (self.envelope(held).from, self.envelope(held).to);
         let older = self.held.iter().take_while(|held| **held != message);
         let (from, to) = link(message);
-        let (at, rank) = (
-            older.clone().count(),
-            1 + older.filter(|held| link(**held) == (from, to)).count(),
-        );
+        let at = older.clone().count();
+        let rank = 1 + older.filter(|held| link(**held) == (from, to)).count();
         self.held.remove(at);
         match rank {
             1 => format!("message held {from} > {to} release"),

@@ -71,8 +71,11 @@ impl Search {
 
     /// Starts again with another bound on delayed messages. Returns `Err` if the search has ended.
     fn begin(&mut self, messages: u8) -> Result<(), Ending> {
-        (self.messages, self.earlier_states) = (messages, self.seen.states.count);
-        (self.seen, self.next, self.done) = (Seen::new(self.learner.model.size), 0, 0);
+        self.messages = messages;
+        self.earlier_states = self.seen.states.count;
+        self.seen = Seen::new(self.learner.model.size);
+        self.next = 0;
+        self.done = 0;
         let start = loop {
             match self.learner.model.form(&self.learner.start) {
                 Ok(form) => break form.cluster,
@@ -130,11 +133,10 @@ impl Search {
         parts: usize,
         run: &dyn Fn(&mut [Job<'_>]),
     ) -> Result<(), Ending> {
-        let (first, count) = (
-            self.next,
-            (work / self.work_per_group).clamp(1, self.seen.closed - self.next),
-        );
-        let (share, end) = (count.div_ceil(parts), first + count);
+        let first = self.next;
+        let count = (work / self.work_per_group).clamp(1, self.seen.closed - self.next);
+        let share = count.div_ceil(parts);
+        let end = first + count;
         // The last round is only an estimate of this one, which is cut short if it takes far longer.
         let max_work = work.saturating_mul(4);
         let job = |from: usize| Job {
@@ -177,7 +179,8 @@ impl Search {
 
     /// The new successors of the next group, for which real nodes may have to be asked.
     fn learn_successors(&mut self) -> Found {
-        let (given, mut work) = (self.learner.inputs_given, 0);
+        let given = self.learner.inputs_given;
+        let mut work = 0;
         let found = self.learner.complete(|model, gaps| {
             let mut job = Job {
                 model,

@@ -148,7 +148,8 @@ impl Seen {
     /// Adds a cluster that [`Self::find`] does not find.
     pub(crate) fn add_cluster(&mut self, cluster: &Cluster) -> Id {
         let words = &cluster[..self.clusters.width];
-        let (sum, added) = (hash(words), self.clusters.push(words.iter().copied()));
+        let sum = hash(words);
+        let added = self.clusters.push(words.iter().copied());
         let table = &mut self.tables[table_of(sum)];
         let before = table.allocation_size();
         table.insert_unique(sum, added, |known| hash(self.clusters.row(*known)));

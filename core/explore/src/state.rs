@@ -44,11 +44,13 @@ impl Delayed {
     /// This set with `message` added, for which it must have room. The highest number is in the lowest bits.
     #[inline]
     pub(crate) fn with(self, message: Id) -> Self {
-        let (field, mut shift) = (u64::from(message) + 1, 0);
+        let field = u64::from(message) + 1;
+        let mut shift = 0;
         while (self.0 >> shift) & Self::MASK > field {
             shift += BITS;
         }
-        let (lower, higher) = (self.0 >> shift, self.0 & ((1 << shift) - 1));
+        let lower = self.0 >> shift;
+        let higher = self.0 & ((1 << shift) - 1);
         if lower & Self::MASK == field {
             return self;
         }

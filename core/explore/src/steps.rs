@@ -69,7 +69,9 @@ impl<'a, V: Visitor> Steps<'a, V> {
 
     /// Prepares for the steps from `origin`. Returns whether that state has successors.
     fn begin(&mut self, origin: &State, room: u32) -> bool {
-        (self.origin, self.state, self.room) = (*origin, *origin, room);
+        self.origin = *origin;
+        self.state = *origin;
+        self.room = room;
         let mut nodes = origin.cluster[..self.model.size].iter();
         nodes.all(|node| self.model.outlooks[*node as usize].is_within_bounds)
     }
@@ -129,11 +131,9 @@ impl<'a, V: Visitor> Steps<'a, V> {
     #[inline]
     fn give(&mut self, at: usize, input: Id, go_on: fn(&mut Self)) -> Option<&'a Transition> {
         let model = self.model;
-        let (node, past, pending) = (
-            self.state.cluster[at],
-            self.state.cluster[model.size],
-            self.pending.len(),
-        );
+        let node = self.state.cluster[at];
+        let past = self.state.cluster[model.size];
+        let pending = self.pending.len();
         let Some(transition) = model.transitions.get([node, input]) else {
             self.gaps.push(Gap::Transition([node, input]));
             return None;
@@ -149,13 +149,15 @@ impl<'a, V: Visitor> Steps<'a, V> {
         self.pending.extend(model.sent_in(transition).iter().rev());
         self.with(Part::Input { node, input }, go_on);
         self.pending.truncate(pending);
-        (self.state.cluster[at], self.state.cluster[model.size]) = (node, past);
+        self.state.cluster[at] = node;
+        self.state.cluster[model.size] = past;
         Some(transition)
     }
 
     #[inline]
     fn deliver(&mut self, message: Id, go_on: fn(&mut Self)) {
-        let (address, earlier) = (self.model.addresses[message as usize], self.reply_term);
+        let address = self.model.addresses[message as usize];
+        let earlier = self.reply_term;
         let is_up = self.model.outlooks[self.state.cluster[address.to] as usize].is_up;
         if !is_up
             || earlier
@@ -197,7 +199,8 @@ impl<'a, V: Visitor> Steps<'a, V> {
     }
 
     fn finish(&mut self) {
-        let (before, delayed) = (self.origin.delayed, self.state.delayed);
+        let before = self.origin.delayed;
+        let delayed = self.state.delayed;
         if agree(
             &self.state.cluster[..=self.model.size],
             &self.origin.cluster,

@@ -99,7 +99,8 @@ impl<T: Clone + Ord> Pool<T> {
         if let Some(known) = self.ids.get(value) {
             return *known;
         }
-        let (mut forms, mut added) = (Vec::new(), Vec::new());
+        let mut forms = Vec::new();
+        let mut added = Vec::new();
         for (names, products) in symmetry.renamings.iter().zip(&symmetry.products) {
             let entry = self.ids.entry((self.rename)(value, names));
             forms.push(*entry.or_insert_with_key(|form| {

@@ -52,8 +52,8 @@ impl Candidate {
         filled: Option<&[Vec<u64>]>,
         survival: Option<&Survival>,
     ) -> Self {
-        let (membership, configuration) =
-            (&state.membership, state.table.configuration_of(node(row)));
+        let membership = &state.membership;
+        let configuration = state.table.configuration_of(node(row));
         let is_up = |other: usize| !state.table.rows[other].is_down;
         let others = (0..state.size()).filter(|&other| other != row && is_up(other) && is_up(row));
         let own = state.logs[row].as_deref();
@@ -61,7 +61,8 @@ impl Candidate {
             (Some(voter), Some(log)) => Some(rank(voter) <= rank(log)),
             (None, Some(log)) => {
                 // No entry is later than its node's term, and a leader has all entries of its own.
-                let (last, term) = (rank(log).0, state.terms[other]);
+                let last = rank(log).0;
+                let term = state.terms[other];
                 let leading = state
                     .leader_of(term)
                     .and_then(|leader| state.logs[leader].as_deref());
@@ -205,7 +206,9 @@ pub(crate) fn elections(state: &State<'_>, all: &[Candidate]) -> Vec<Wording> {
 
 /// Whether a candidate can win the term that it is in, before any log changes.
 fn prospect(state: &State<'_>, row: usize) -> Option<Wording> {
-    let (term, log, itself) = (state.terms[row], state.logs[row].as_deref()?, node(row));
+    let term = state.terms[row];
+    let log = state.logs[row].as_deref()?;
+    let itself = node(row);
     if state.tip(term).is_some() || state.leader_of(term).is_some() {
         return Some(wording!(
             "{node} cannot win term {term}, which already has a leader.",

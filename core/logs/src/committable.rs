@@ -26,10 +26,8 @@ impl Committable {
         let row = latest_leader(state)?;
         let is_shown =
             !state.table.rows[row].match_indexes.is_empty() || state.complete().is_some();
-        let (term, log) = (
-            state.terms[row],
-            state.logs[row].as_deref().filter(|_| is_shown)?,
-        );
+        let term = state.terms[row];
+        let log = state.logs[row].as_deref().filter(|_| is_shown)?;
         let among = |latest: u64| {
             let mut own = before(log, term).len().max(state.table.hidden()) + 1..=log.len();
             let last = own.rfind(|&index| {
@@ -156,7 +154,8 @@ pub(crate) fn applications(state: &State<'_>) -> Vec<Wording> {
         .rows()
         .filter(|(_, row)| !row.is_down)
         .filter_map(|(at, row)| {
-            let (next, commit) = (row.applied?.saturating_add(1), row.least_commit());
+            let next = row.applied?.saturating_add(1);
+            let commit = row.least_commit();
             Some(if next <= commit {
                 wording!(
                     "{node} applies entry {next} next, and stops at its commit index {commit}.",

@@ -291,8 +291,11 @@ fn safety_of_commits(state: &State<'_>) -> Result<(), Violation> {
         .max()
         .unwrap_or(0);
     for (row, log) in state.known() {
-        let (own, at) = (&state.table.rows[row], shared(log, committed));
-        let (index, node, other) = (at + 1, node(holder), node(row));
+        let own = &state.table.rows[row];
+        let at = shared(log, committed);
+        let index = at + 1;
+        let other = node(row);
+        let node = node(holder);
         if at == committed.len() {
             continue;
         } else if state.least_commit(row) > at {

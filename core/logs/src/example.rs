@@ -136,7 +136,9 @@ impl Round {
 
     /// A passage for each part of the round in which something happens. `previous` led the round before.
     fn passages(&self, start: &Table, previous: Option<NodeId>) -> Vec<Passage> {
-        let (leader, term, count) = (self.leader, self.term, self.appends);
+        let leader = self.leader;
+        let term = self.term;
+        let count = self.appends;
         let passage = |history_steps, sentence, logs: &[Vec<u64>]| {
             let nodes = logs.iter().enumerate().map(|(row, log)| Held {
                 log: log.clone(),

@@ -131,7 +131,8 @@ impl Electorate {
                 .copied()
                 .max_by_key(|&row| rank(&logs[row]))
         };
-        let (keeper, rival) = (best(&old)?, best(&new)?);
+        let keeper = best(&old)?;
+        let rival = best(&new)?;
         // With an entry of a new term each, the two can win whatever they do to the others.
         let mut pair = [keeper, rival];
         pair.sort_by_key(|&row| rank(&logs[row]));
@@ -154,7 +155,8 @@ impl Electorate {
 
     /// Rounds at whose end a node has been elected with its log, and has replicated it with a new entry to all.
     pub(crate) fn takeover(&self, logs: &[Vec<u64>], winner: &Winner) -> Option<Vec<Round>> {
-        let (leader, mut moves) = (winner.row, winner.moves.clone());
+        let leader = winner.row;
+        let mut moves = winner.moves.clone();
         // Each pass lets at least one more node win.
         for _ in logs {
             let current = self.play(logs, &moves)?.1;

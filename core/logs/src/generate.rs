@@ -33,7 +33,8 @@ impl Table {
     #[must_use]
     pub fn random(seed: u64, nodes: usize, entries: usize) -> Self {
         let mut dice = Dice(Pcg32::seed_from_u64(seed));
-        let (size, most) = (nodes.clamp(1, MAX_ROWS), entries.clamp(1, MAX_ENTRIES));
+        let size = nodes.clamp(1, MAX_ROWS);
+        let most = entries.clamp(1, MAX_ENTRIES);
         let interest = |logs: &Vec<Vec<u64>>| {
             let disagree =
                 |one: &[u64], other: &[u64]| shared(one, other) < one.len().min(other.len());
@@ -50,7 +51,8 @@ impl Table {
     #[must_use]
     pub fn arbitrary(seed: u64, nodes: usize, entries: usize) -> Self {
         let mut dice = Dice(Pcg32::seed_from_u64(seed));
-        let (size, most) = (nodes.clamp(1, MAX_ROWS), entries.clamp(1, MAX_ENTRIES));
+        let size = nodes.clamp(1, MAX_ROWS);
+        let most = entries.clamp(1, MAX_ENTRIES);
         let mut branches = vec![Vec::new()];
         for term in 1..=TERMS {
             let parent = &branches[dice.below(branches.len()).max(dice.below(branches.len()))];

@@ -157,6 +157,7 @@ impl Passage {
     pub fn extend(&mut self, next: Self) {
         self.history_steps.extend(next.history_steps);
         self.sentences.extend(next.sentences);
-        (self.leader, self.nodes) = (next.leader, next.nodes);
+        self.leader = next.leader;
+        self.nodes = next.nodes;
     }
 }

@@ -76,7 +76,8 @@ fn log_matching((a, one): (usize, &[u64]), (b, other): (usize, &[u64])) -> Resul
 
 fn one_leader((a, one): (usize, &[u64]), (b, other): (usize, &[u64])) -> Result<(), Violation> {
     for term in one.iter().filter(|term| other.contains(term)) {
-        let (here, there) = (before(one, *term).len(), before(other, *term).len());
+        let here = before(one, *term).len();
+        let there = before(other, *term).len();
         if here != there {
             let reason = wording!(
                 "The entries of term {term} begin at index {here} on {one}, but at index {there} on {other}. A single leader cannot have written both, and a term has only one.",
@@ -118,7 +119,8 @@ fn had_majority(state: &State<'_>, logs: &Known<'_>, term: u64) -> Result<(), Vi
         return Ok(());
     };
     let base = before(log, term);
-    let (size, mut branches) = (state.size(), refusals(logs, term, base));
+    let size = state.size();
+    let mut branches = refusals(logs, term, base);
     branches.retain(|(_, branch)| state.outranks(branch, base));
     if size - branches.len() >= least_quorum(state.membership.of(base)) {
         return Ok(());

@@ -220,7 +220,8 @@ impl Majority {
     /// A sentence about a node, followed by the count for each of its majorities.
     pub(crate) fn after(claim: Wording, all: &[Self]) -> Wording {
         all.iter().fold(claim, |before, own| {
-            let (needed, members) = (own.needed(), braced(&own.members));
+            let needed = own.needed();
+            let members = braced(&own.members);
             let count = if own.present.is_empty() {
                 wording!(
                     "It needs {needed} of {members}, and can count on none of them.",

@@ -60,7 +60,8 @@ impl Names {
     /// A text in any language with these names. What stands in quotation marks is meant to be typed, and stays.
     #[must_use]
     pub fn apply(&self, text: &str) -> String {
-        let (mut named, mut is_quoted) = (String::new(), false);
+        let mut named = String::new();
+        let mut is_quoted = false;
         let ends_word = |sign: char| !sign.is_ascii_alphanumeric();
         for piece in text.split_inclusive(ends_word) {
             let word = piece.trim_end_matches(ends_word);

@@ -30,7 +30,8 @@ fn last_index(state: &State<'_>, row: usize) -> usize {
 }
 
 fn outsider(state: &State<'_>, row: usize) -> Option<Wording> {
-    let (own, membership) = (&state.table.rows[row], &state.membership);
+    let own = &state.table.rows[row];
+    let membership = &state.membership;
     let log = state.logs[row]
         .as_deref()
         .filter(|_| own.leads || own.is_candidate)?;
@@ -50,7 +51,8 @@ fn outsider(state: &State<'_>, row: usize) -> Option<Wording> {
 
 fn candidacy(state: &State<'_>, row: usize) -> Option<Wording> {
     let own = Some(&state.table.rows[row]).filter(|own| own.is_candidate)?;
-    let (itself, term) = (node(row), state.terms[row]);
+    let itself = node(row);
+    let term = state.terms[row];
     let is_alone = state
         .table
         .configuration_of(itself)
@@ -81,10 +83,8 @@ fn snapshot(state: &State<'_>, row: usize) -> Option<Wording> {
 
 fn applied(state: &State<'_>, row: usize) -> Option<Wording> {
     let own = &state.table.rows[row];
-    let (index, most) = (
-        own.applied?,
-        own.commit.map_or(last_index(state, row), length),
-    );
+    let index = own.applied?;
+    let most = own.commit.map_or(last_index(state, row), length);
     (length(index) > most).then(|| {
         wording!(
             "The lastApplied of {node} is {index}, but its commit index is at most {most}.",
@@ -96,7 +96,8 @@ fn applied(state: &State<'_>, row: usize) -> Option<Wording> {
 }
 
 fn match_indexes(state: &State<'_>, row: usize) -> Option<Wording> {
-    let (own, term) = (&state.table.rows[row], state.terms[row]);
+    let own = &state.table.rows[row];
+    let term = state.terms[row];
     own.match_indexes.iter().find_map(|(&peer, &index)| {
         let other = peer.index();
         let logs = state.logs[row].as_ref().zip(state.logs[other].as_ref());

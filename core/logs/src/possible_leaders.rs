@@ -76,7 +76,8 @@ pub(crate) fn witnesses(
         if !wanted.iter().any(|log| is_news(winners, log)) {
             return;
         }
-        let (mut moves, mut current) = (Vec::new(), logs.to_vec());
+        let mut moves = Vec::new();
+        let mut current = logs.to_vec();
         for _ in 0..MAX_LEADERS {
             let rows = electorate.winners(&current);
             for &row in &rows {

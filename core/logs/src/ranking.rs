@@ -38,7 +38,8 @@ impl Table {
     #[doc(hidden)]
     #[must_use]
     pub fn ranking_reasons(&self) -> Vec<Wording> {
-        let (ranks, mut reasons) = (self.ranks(), Vec::new());
+        let ranks = self.ranks();
+        let mut reasons = Vec::new();
         for (at, &((term, index), ref nodes)) in ranks.iter().enumerate() {
             if nodes.len() > 1 {
                 reasons.push(wording!(
@@ -49,7 +50,8 @@ impl Table {
             let Some(&((earlier, _), ref others)) = ranks.get(at + 1) else {
                 break;
             };
-            let (node, other) = (nodes[0], others[0]);
+            let node = nodes[0];
+            let other = others[0];
             reasons.push(if earlier == 0 {
                 wording!("{node} is ahead of {other}, whose log is empty.", node = node, other = other)
             } else if earlier < term {

@@ -42,7 +42,8 @@ pub(crate) fn fill(rows: &mut [Row], hidden: usize, changes: &Changes) -> Guess 
         }
     }
     points.sort();
-    let (mut guess, mut prefix) = (Guess::default(), Vec::new());
+    let mut guess = Guess::default();
+    let mut prefix = Vec::new();
     for point @ (count, term) in points {
         // Each log that is complete by now, with the number of its entries that are committed or acknowledged.
         let known: Vec<(&[u64], usize)> = rows

@@ -159,8 +159,8 @@ impl<'a> State<'a> {
             let mut own = row.bare().with_log(Some(shown.to_vec()));
             if shown.len() > MAX_ENTRIES && !own.is_folded {
                 // Only a snapshot lets a row be so long.
-                (own.snapshot, own.is_folded) =
-                    (self.table.last_snapshot().min(log.len()) as u64, true);
+                own.snapshot = self.table.last_snapshot().min(log.len()) as u64;
+                own.is_folded = true;
             }
             let commit = row
                 .commit

@@ -84,7 +84,8 @@ fn safe_beside_unknown(state: &State<'_>) -> Vec<u64> {
 impl Survival {
     pub(crate) fn of(state: &State<'_>) -> Self {
         let start = state.complete().map(|logs| (state.restarted(&logs), logs));
-        let (mut leaders, mut unsettled) = (Vec::new(), Vec::new());
+        let mut leaders = Vec::new();
+        let mut unsettled = Vec::new();
         let safe = if let Some((table, logs)) = &start {
             let electorate = Electorate::of(table);
             leaders.extend(
@@ -156,7 +157,8 @@ impl Survival {
 
     /// Whether an entry of a node that lags behind a snapshot may or may not be in that snapshot.
     fn is_in_doubt(&self, cell: Cell) -> bool {
-        let (guess, index) = (self.table.guess, length(cell.index));
+        let guess = self.table.guess;
+        let index = length(cell.index);
         let last = Cell {
             index: guess.until.1 as u64,
             ..cell

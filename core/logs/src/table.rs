@@ -391,7 +391,8 @@ impl Table {
         term: u64,
         configuration: Option<Configuration>,
     ) -> Result<Self, TableError> {
-        let (mut table, entry) = (self.clone(), (term, length(index)));
+        let mut table = self.clone();
+        let entry = (term, length(index));
         table.changes.remove(&entry);
         table
             .changes

@@ -24,7 +24,8 @@ fn sentinels_around(
     node: NodeId,
 ) -> impl Iterator<Item = (NodeId, &SentinelContents)> {
     frame.nodes.iter().filter_map(move |other| {
-        let (own, links) = (contents(other)?, &frame.links);
+        let own = contents(other)?;
+        let links = &frame.links;
         let runs = is_up(frame, other.node) || own.server.is_none();
         (runs && !links.get(node, other.node).cut && !links.get(other.node, node).cut)
             .then_some((other.node, &own.sentinel))

@@ -158,7 +158,9 @@ mod tests {
     /// The app reads the log while it grows, and gets each line once.
     #[test]
     fn a_reader_gets_every_line_once() {
-        let (mut log, mut all, mut read) = (PackedLog::default(), String::new(), String::new());
+        let mut log = PackedLog::default();
+        let mut all = String::new();
+        let mut read = String::new();
         for number in 0..BLOCK_BYTES / 4 {
             let line = format!("line {number}\n");
             log.push(&line);

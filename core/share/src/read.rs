@@ -120,7 +120,8 @@ fn with_plain_blanks(json: &str) -> Cow<'_, str> {
     if !json.contains(NO_BREAK_SPACE) {
         return json.into();
     }
-    let (mut is_string, mut is_escaped) = (false, false);
+    let mut is_string = false;
+    let mut is_escaped = false;
     let signs = json.chars().map(|sign| {
         is_string ^= sign == '"' && !is_escaped;
         is_escaped = sign == '\\' && !is_escaped;

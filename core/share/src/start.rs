@@ -138,7 +138,9 @@ impl RunStart {
     /// # Errors
     /// The first invalid part.
     pub fn parse(fragment: &str, default: Self) -> Result<Self, StartError> {
-        let (mut system, mut nodes, mut seed) = (None, None, None);
+        let mut system = None;
+        let mut nodes = None;
+        let mut seed = None;
         for part in fragment.split('&').filter(|part| !part.is_empty()) {
             let (name, value) = part
                 .split_once('=')

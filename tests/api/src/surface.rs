@@ -227,7 +227,7 @@ impl<'a> Describer<'a> {
             let own_path = format!("{path}::{}", name(field));
             let is_of_variant = field.visibility == Visibility::Default;
             let is_public = is_public(field) || is_of_variant && !is_hidden(field);
-            if let (true, ItemEnum::StructField(ty)) = (is_public, &field.inner) {
+            if is_public && let ItemEnum::StructField(ty) = &field.inner {
                 self.state(&own_path, "field", &scope.ty(ty));
             }
             are_all_public &= is_public;

@@ -39,7 +39,8 @@ impl Findings {
         self.smallest_px.push(screen["smallestPx"].as_f64()?);
         for fault in screen["faults"].as_array()? {
             self.collisions += usize::from(fault["kind"] != "small");
-            let (address, says) = (screen["address"].as_str()?, fault["says"].as_str()?);
+            let address = screen["address"].as_str()?;
+            let says = fault["says"].as_str()?;
             self.faults.push(format!("{address}: {says}"));
         }
         Some(())
@@ -47,7 +48,8 @@ impl Findings {
 
     fn summary(&self) -> String {
         let smallest = self.smallest_px.iter().copied().fold(f64::MAX, f64::min);
-        let (screens, collisions) = (self.smallest_px.len(), self.collisions);
+        let screens = self.smallest_px.len();
+        let collisions = self.collisions;
         format!("{screens} screens, {collisions} collisions, smallest font {smallest:.1} px")
     }
 }
@@ -132,7 +134,8 @@ fn a_scaled_table_of_systems_can_be_read_on_a_projector() -> Result<()> {
 /// The sample deals the lessons out to the windows, so that each window gets different ones.
 #[test]
 fn sweep_every_text_of_a_lesson_can_be_read() -> Result<()> {
-    let (all, seed) = (shuffled(built_in_scenes()), seed());
+    let all = shuffled(built_in_scenes());
+    let seed = seed();
     let count = if is_full() {
         all.len()
     } else {

@@ -101,7 +101,8 @@ fn check_compared(rendered: &Rendered<'_>, step: &RaftStep) -> Result<(), String
         .received()
         .zip(step.reply())
         .ok_or("a cell is lit without a message")?;
-    let (packet, term) = (request.packet, step.before.entry(own).map(LogEntry::term));
+    let packet = request.packet;
+    let term = step.before.entry(own).map(LogEntry::term);
     let theirs = (u64::from(packet.log_term), u64::from(packet.index));
     let passes = match packet.kind {
         MessageKind::Append => own == theirs.1 && term == Some(theirs.0),

@@ -236,7 +236,8 @@ fn check_source(
 
 /// Whether a node has deleted a key that it had.
 fn was_deleted(run: &Run, frame: &Frame, node: &NodeFrame, key: &[u8]) -> bool {
-    let (mut had_key, mut is_deleted) = (false, false);
+    let mut had_key = false;
+    let mut is_deleted = false;
     let events = (0..frame.events).filter_map(|id| run.trace().get(EventId(id)));
     for event in events {
         let event = match &event.kind {

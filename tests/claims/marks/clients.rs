@@ -74,10 +74,8 @@ fn check_box(
     rendered: &Rendered<'_>,
     node: &NodeFrame,
 ) -> Result<(), String> {
-    let (name, says) = (
-        texts(client, ".name").join(" "),
-        texts(client, ".detail").join(" "),
-    );
+    let name = texts(client, ".name").join(" ");
+    let says = texts(client, ".detail").join(" ");
     let name = name
         .strip_suffix(&format!(" at {}", node.node))
         .unwrap_or(&name);

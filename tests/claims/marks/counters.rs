@@ -48,7 +48,8 @@ fn check_meters(
     node: &NodeFrame,
     counts: &dyn Fn(NodeId) -> bool,
 ) -> Result<(), String> {
-    let (meters, numbers): (_, Vec<_>) = (inside(front, ".meter"), COUNT.find_iter(said).collect());
+    let meters = inside(front, ".meter");
+    let numbers: Vec<_> = COUNT.find_iter(said).collect();
     let groups = [&node.configuration.voters, &node.configuration.outgoing];
     for (place, group) in groups
         .into_iter()
@@ -135,10 +136,8 @@ fn check_copies(
     rendered: &Rendered<'_>,
     leader: &NodeFrame,
 ) -> Result<(), String> {
-    let (index, system) = (
-        attribute(front, "data-counted").parse().unwrap_or(0),
-        rendered.view.setup.system_kind(),
-    );
+    let index = attribute(front, "data-counted").parse().unwrap_or(0);
+    let system = rendered.view.setup.system_kind();
     let entry = leader.entry(index).ok_or("it counts no entry of its log")?;
     let title = texts(front, ".name").join(" ");
     let subject = Subject::of_entry(entry);

@@ -46,7 +46,8 @@ fn check_cell(
     node: &NodeFrame,
     row: &RangeInclusive<u64>,
 ) -> Result<(), String> {
-    let (first, last) = (*row.start(), node.last_index().min(*row.end()));
+    let first = *row.start();
+    let last = node.last_index().min(*row.end());
     ensure(
         attribute(cell, "data-index") == row.end().to_string(),
         || "it is in another row".to_owned(),
@@ -54,10 +55,8 @@ fn check_cell(
     ensure(has_class(cell, "gap") == (last < first), || {
         "the log ends elsewhere".to_owned()
     })?;
-    let (committed, said) = (
-        known_commit(rendered, node),
-        texts(cell, "text:not(.term)").concat(),
-    );
+    let committed = known_commit(rendered, node);
+    let said = texts(cell, "text:not(.term)").concat();
     match node.entry(last) {
         _ if last < first => {
             return ensure(text(cell).is_empty(), || "a gap has a text".to_owned());
@@ -72,7 +71,8 @@ fn check_cell(
         }
         _ => {}
     }
-    let (count, of) = (last - first + 1, row.end() - first + 1);
+    let count = last - first + 1;
+    let of = row.end() - first + 1;
     let counts = if count == of {
         [format!("{count} entries"), format!("×{count}")]
     } else {
@@ -134,10 +134,8 @@ fn check_applied(
     let is_so = match (inside(column, ".applied circle").first(), expected) {
         (Some(start), Some(place)) => {
             let shape = inside(cells[place], "rect")[0];
-            let (below, height) = (
-                number(*start, "cy") - number(shape, "y"),
-                number(shape, "height"),
-            );
+            let below = number(*start, "cy") - number(shape, "y");
+            let height = number(shape, "height");
             (-0.2..=1.2).contains(&(below / height))
         }
         (start, place) => start.is_none() && place.is_none(),
@@ -157,7 +155,8 @@ fn check_entry(
     node: &NodeFrame,
     (entry, committed): (&LogEntry, u64),
 ) -> Result<(), String> {
-    let (index, term) = (entry.index(), entry.term());
+    let index = entry.index();
+    let term = entry.term();
     ensure(has_class(cell, &format!("term-{}", term % 8)), || {
         format!("it has not the colour of term {term}")
     })?;

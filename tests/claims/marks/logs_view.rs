@@ -64,11 +64,12 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
 
 /// The columns follow each other from index 1 on, fit into the picture, and do not fold the first difference.
 fn columns(rendered: &Rendered<'_>) -> Result<Vec<Column>, String> {
-    let (nodes, mut next) = (&rendered.frame.nodes, 1);
+    let nodes = &rendered.frame.nodes;
+    let mut next = 1;
     let mut columns = Vec::new();
     for heading in rendered.read(".index") {
-        let (first, last): (u64, u64) =
-            (number(heading, "data-first"), number(heading, "data-last"));
+        let first: u64 = number(heading, "data-first");
+        let last: u64 = number(heading, "data-last");
         let says = if first == last {
             first.to_string()
         } else {
@@ -125,7 +126,8 @@ fn check_fields(
         "it has no term".to_owned()
     })?;
     for field in inside(row, "[data-field]") {
-        let (name, shown) = (attribute(field, "data-field"), text(field));
+        let name = attribute(field, "data-field");
+        let shown = text(field);
         let is_so = match name {
             "currentTerm" => shown == node.term.to_string(),
             "votedFor" => shown == node.vote.map_or("–".to_owned(), |vote| vote.to_string()),
@@ -207,7 +209,8 @@ fn check_log(
         let (Some(oldest), Some(entry)) = (held.first(), held.last()) else {
             continue;
         };
-        let (index, term) = (entry.index(), entry.term());
+        let index = entry.index();
+        let term = entry.term();
         let chip = chips.next().ok_or(format!("entry {index} is missing"))?;
         let is_fold = column.indexes.start() < column.indexes.end();
         let left: f64 = inside(chip, ".box")
@@ -311,11 +314,9 @@ fn check_marks(
             .iter()
             .find(|column| column.indexes.contains(&index.max(1)))
             .ok_or("no column")?;
-        let (x, left, right): (f64, _, _) = (
-            number(mark, "data-x"),
-            *column.edges.start(),
-            *column.edges.end(),
-        );
+        let x: f64 = number(mark, "data-x");
+        let left = *column.edges.start();
+        let right = *column.edges.end();
         let place = match index {
             0 => left,
             _ if name != "nextIndex" && index == *column.indexes.end() => right,
@@ -410,9 +411,11 @@ fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
     let Some(line) = rendered.read(".majorities").pop() else {
         return Ok(());
     };
-    let (frame, heading) = (rendered.frame, texts(line, ".heading").concat());
+    let frame = rendered.frame;
+    let heading = texts(line, ".heading").concat();
     let completing = rendered.view.throttled.step.as_ref().filter(|step| {
-        let (was, is) = (&step.before, &step.after);
+        let was = &step.before;
+        let is = &step.after;
         !was.configuration.outgoing.is_empty()
             && is.configuration.outgoing.is_empty()
             && heading == format!("{}, entry {}:", step.node, is.commit.min(was.last_index()))

@@ -41,11 +41,10 @@ fn check_shape(
 ) -> Result<(), String> {
     let lesson = rendered.view.throttled.lesson.as_ref();
     let focus = lesson.and_then(|scene| scene.focus.as_ref()?.get(scene.current));
-    let (frame, role) = (
-        rendered.frame,
-        node.role()
-            .filter(|_| focus.is_none_or(|named| !named.hides_roles)),
-    );
+    let frame = rendered.frame;
+    let role = node
+        .role()
+        .filter(|_| focus.is_none_or(|named| !named.hides_roles));
     let is_candidate = matches!(role, Some(Role::Candidate | Role::PreCandidate));
     let marks = [
         (

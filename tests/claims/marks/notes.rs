@@ -142,7 +142,8 @@ fn check_footer(rendered: &Rendered<'_>) -> Result<(), String> {
             .into_iter()
             .map(|name| text(name).into_bytes()),
     );
-    let (shown, total) = (names.intersection(&all).count(), all.len());
+    let shown = names.intersection(&all).count();
+    let total = all.len();
     let compared = match all
         .iter()
         .filter(|key| BTreeSet::from_iter(nodes().map(|node| node.held(key))).len() > 1)

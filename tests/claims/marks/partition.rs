@@ -44,18 +44,18 @@ fn members(side: ElementRef<'_>, nodes: &[ElementRef<'_>]) -> Vec<NodeId> {
     let Some(area) = inside(side, ".side-area").pop() else {
         return Vec::new();
     };
-    let (x, y) = (number(area, "x"), number(area, "y"));
-    let (right, bottom) = (x + number(area, "width"), y + number(area, "height"));
+    let x = number(area, "x");
+    let y = number(area, "y");
+    let right = x + number(area, "width");
+    let bottom = y + number(area, "height");
     let is_inside = |node: &&ElementRef<'_>| {
         let place = attribute(**node, "transform")
             .trim_start_matches("translate(")
             .trim_end_matches(')')
             .split_once(' ')
             .unwrap_or_default();
-        let (at_x, at_y): (f64, f64) = (
-            place.0.parse().unwrap_or(0.0),
-            place.1.parse().unwrap_or(0.0),
-        );
+        let at_x: f64 = place.0.parse().unwrap_or(0.0);
+        let at_y: f64 = place.1.parse().unwrap_or(0.0);
         (x..right).contains(&at_x) && (y..bottom).contains(&at_y)
     };
     let found = nodes.iter().filter(is_inside);
@@ -76,10 +76,8 @@ fn check_side(
     let newest = nodes()
         .filter(|node| members.contains(&node.node))
         .max_by_key(|node| {
-            let (leads, last) = (
-                node.role() == Some(glassraft_base::Role::Leader),
-                node.last_index(),
-            );
+            let leads = node.role() == Some(glassraft_base::Role::Leader);
+            let last = node.last_index();
             if node.configures_on_append() && !leads {
                 (false, node.term_at(last), last)
             } else {

@@ -8,7 +8,8 @@ use super::rendered::Rendered;
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     // The arrows have a test of their own.
     rendered.read(".transition");
-    let (boxes, tokens) = (rendered.read(".station"), rendered.read(".node"));
+    let boxes = rendered.read(".station");
+    let tokens = rendered.read(".node");
     ensure(tokens.len() == rendered.frame.nodes.len(), || {
         "a node has no token".to_owned()
     })?;

@@ -125,7 +125,8 @@ fn check_wire(
     rendered: &Rendered<'_>,
 ) -> Result<(), String> {
     for leg in route(a, b, rendered)?.windows(2) {
-        let [(x1, y1), (x2, y2)] = [leg[0], leg[1]];
+        let (x1, y1) = leg[0];
+        let (x2, y2) = leg[1];
         let bounds = [x1.min(x2), y1.min(y2), x1.max(x2), y1.max(y2)];
         let mut nodes = rendered.frame.nodes.iter();
         ensure(
@@ -203,7 +204,8 @@ fn check_sign(
 /// Whether a route runs to the right at a point; `None` if the point is on no level part of it.
 fn heads_right((x, y): Point, route: &[Point]) -> Option<bool> {
     route.windows(2).find_map(|leg| {
-        let [(x1, y1), (x2, y2)] = [leg[0], leg[1]];
+        let (x1, y1) = leg[0];
+        let (x2, y2) = leg[1];
         let is_level = (y1 - y).abs() < ROUNDING_PX && (y2 - y).abs() < ROUNDING_PX;
         let is_between = x1.min(x2) - ROUNDING_PX <= x && x <= x1.max(x2) + ROUNDING_PX;
         (is_level && is_between).then_some(x1 < x2)

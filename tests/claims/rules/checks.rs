@@ -181,7 +181,8 @@ fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
 
 /// `None` for a rule that works as in the other systems.
 fn is_made_in_paper(rule: Rule, f: &Facts<'_>) -> Option<bool> {
-    let (was, is) = (f.was, f.is);
+    let was = f.was;
+    let is = f.is;
     let has_saved = is.snapshot_index > was.snapshot_index;
     let is_covered = f.handles(Kind::Append) && f.index() < was.snapshot_index;
     let restores = f.handles(Kind::Snapshot) && has_saved;
@@ -206,7 +207,8 @@ fn is_made_in_paper(rule: Rule, f: &Facts<'_>) -> Option<bool> {
 }
 
 fn is_made_anywhere(rule: Rule, f: &Facts<'_>) -> bool {
-    let (was, is) = (f.was, f.is);
+    let was = f.was;
+    let is = f.is;
     let is_current = f.term() >= was.term;
     let checks_log = f.handles(Kind::Append) && !f.skips_check();
     let appends = checks_log && !f.refuses();
@@ -214,7 +216,8 @@ fn is_made_anywhere(rule: Rule, f: &Facts<'_>) -> bool {
     let is_trial = f.is(Kind::PreVoteRequest) && f.term() > was.term;
     let restores = f.handles(Kind::Snapshot) && f.index() >= was.commit;
     let is_reconfigured = was.configuration != is.configuration;
-    let (old, new) = (&was.configuration, &is.configuration);
+    let old = &was.configuration;
+    let new = &is.configuration;
     match rule {
         Rule::AppendTerm => f.is(Kind::Append) || f.is(Kind::Heartbeat),
         Rule::CommittedPrefix => f.handles(Kind::Append) && !checks_log,

@@ -318,7 +318,8 @@ impl<'a> Facts<'a> {
 
     /// The first and the last index that the written entries have replaced.
     pub(super) fn deleted(&self) -> Option<(u64, u64)> {
-        let ((first, _), last) = (self.written()?, self.was.last_index());
+        let (first, _) = self.written()?;
+        let last = self.was.last_index();
         (first <= last).then_some((first, last))
     }
 
@@ -483,7 +484,8 @@ impl fmt::Display for Facts<'_> {
                 first_index,
                 ..
             } = node;
-            let (last, progress) = (node.last_index(), frame.progress_of(self.node));
+            let last = node.last_index();
+            let progress = frame.progress_of(self.node);
             write!(
                 f,
                 "{state:?}, term {term}, vote {vote:?}, leader {leader:?}, log {first_index}..={last}, "

@@ -75,7 +75,8 @@ fn in_paper(message: &RaftMessage, f: &Facts<'_>) -> &'static [&'static str] {
 }
 
 fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
-    let (packet, is) = (message.packet, f.is);
+    let packet = message.packet;
+    let is = f.is;
     let index = u64::from(packet.index);
     let number = || field.value.parse::<u64>().ok();
     let term_of = |at| f.final_term(at).or_else(|| f.own_term(at));

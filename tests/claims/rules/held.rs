@@ -58,7 +58,8 @@ impl HeldMessages {
         self.made
             .extend(waiting.filter(|message| message.packet.kind.is_from_leader()));
         if self.start.is_none() || event.ends_raft_step() {
-            let (start, got) = (self.start.take(), self.got.take());
+            let start = self.start.take();
+            let got = self.got.take();
             self.held
                 .extend(self.made.drain(..).map(|message| HeldMessage {
                     message,

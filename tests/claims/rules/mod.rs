@@ -67,7 +67,8 @@ impl Verdicts {
     /// Judges every step of a run.
     fn judge_run(&mut self, run: &Run, name: &str) {
         let mut frame = Frame::new(run.setup().nodes);
-        let (mut tracker, mut history) = (RaftStepTracker::default(), History::default());
+        let mut tracker = RaftStepTracker::default();
+        let mut history = History::default();
         let mut start = frame.clone();
         for (id, event) in run.trace().since(EventId(0)) {
             let before = frame.clone();
@@ -352,7 +353,8 @@ fn each_step_of_a_node_with_a_changed_rule_is_explained() {
     for seed in seeds(all.len() as u64) {
         // After each change alone, further seeds bring pairs.
         let number = usize::try_from(seed).expect("seeds are small");
-        let (round, place) = (number / all.len(), number % all.len());
+        let round = number / all.len();
+        let place = number % all.len();
         let pair = [all[place], all[place * (round + 1) % all.len()]];
         verdicts.judge_run(
             &tables::changed_run(seed, &pair),

@@ -87,7 +87,8 @@ fn read(line: &str, rule: Rule, f: &Facts<'_>) -> Option<bool> {
         }),
         [name, "←", value] => lookup.state(name, 1)? == number(value)?,
         [name, old, "→", new] => {
-            let (old, new) = (number(old)?, number(new)?);
+            let old = number(old)?;
+            let new = number(new)?;
             let after = lookup.state(name, 1)?;
             // A new configuration may let the leader commit more, later in the same step.
             let commits_again =
@@ -128,7 +129,8 @@ struct Lookup<'a> {
 impl Lookup<'_> {
     /// A variable of the node before (0) or after (1) the step.
     fn state(&self, name: &str, when: usize) -> Option<u64> {
-        let (f, node) = (self.f, [self.f.was, self.f.is][when]);
+        let f = self.f;
+        let node = [self.f.was, self.f.is][when];
         Some(match name.split_once('[') {
             Some((array, rest)) => {
                 let peer = NodeId::new(u8::try_from(number(rest.strip_suffix(']')?)?).ok()?)?;

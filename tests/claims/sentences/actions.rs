@@ -20,7 +20,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["actions/resume(node)"],
         holds: |moment, args| {
-            let [was, is] = [moment.was(args.node(0)), moment.node(args.node(0))];
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             matches!(was.state, NodeState::Paused(_)) && matches!(is.state, NodeState::Up(_))
         },
     },

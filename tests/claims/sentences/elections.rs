@@ -13,7 +13,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/started(node, term) timed-out=yes"],
         holds: |moment, args| {
-            let (node, term) = (args.node(0), args.number(1));
+            let node = args.node(0);
+            let term = args.number(1);
             stands(moment, node, term) && has_heard_no_leader(moment, node)
         },
     },
@@ -24,7 +25,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/started-pre-vote(node, term)"],
         holds: |moment, args| {
-            let (node, next) = (args.node(0), args.number(1));
+            let node = args.node(0);
+            let next = args.number(1);
             moment.has_role(node, Role::PreCandidate)
                 && moment.node(node).term + 1 == next
                 && moment.was(node).term + 1 == next
@@ -37,7 +39,9 @@ pub(super) const CLAIMS: &[Claim] = &[
             "systems/voted-in-term(node, candidate, term) system!=zookeeper system!=redis",
         ],
         holds: |moment, args| {
-            let (voter, candidate, term) = (args.node(0), args.node(1), args.number(2));
+            let voter = args.node(0);
+            let candidate = args.node(1);
+            let term = args.number(2);
             let voter = moment.node(voter);
             (voter.vote, voter.term) == (Some(candidate), term)
                 && (moment.node(candidate).term >= term
@@ -90,7 +94,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/got-vote(node, voter)"],
         holds: |moment, args| {
-            let (candidate, voter) = (moment.node(args.node(0)), args.node(1));
+            let candidate = moment.node(args.node(0));
+            let voter = args.node(1);
             let arrives = matches!(&moment.event.kind, EventKind::Delivered { packet, .. }
                 if (packet.from, packet.to) == (voter, candidate.node));
             arrives && candidate.role() == Some(Role::Candidate) && candidate.votes.contains(&voter)
@@ -172,7 +177,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/elected(node, term)"],
         holds: |moment, args| {
-            let (leader, term) = (moment.node(args.node(0)), args.number(1));
+            let leader = moment.node(args.node(0));
+            let term = args.number(1);
             let has_voted = |voter| {
                 let node = moment.node(voter);
                 let has_moved_on = node.term > term;
@@ -188,7 +194,8 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 /// Whether a node has just begun a term as a candidate.
 fn stands(moment: &Moment<'_>, node: NodeId, term: u64) -> bool {
-    let (was, is) = (moment.was(node), moment.node(node));
+    let was = moment.was(node);
+    let is = moment.node(node);
     is.role() == Some(Role::Candidate)
         && is.term == term
         && (was.term < term || has_changed(moment, RuleChange::StandInSameTerm))

@@ -599,7 +599,9 @@ fn storing(moment: &Moment<'_>, node: NodeId) -> (u64, u64) {
 
 /// How long the last time without a leader was.
 fn gap_us(moment: &Moment<'_>) -> u64 {
-    let (mut frame, mut last, mut ends) = (Frame::new(moment.run.setup().nodes), None, [0, 0]);
+    let mut frame = Frame::new(moment.run.setup().nodes);
+    let mut last = None;
+    let mut ends = [0, 0];
     for event in Vec::from_iter(past(moment)).into_iter().rev() {
         frame.apply(event);
         let now = leader(&frame).map(|own| (own.node, own.term));
@@ -655,7 +657,8 @@ pub(super) fn each(
 
 /// The entries that any node has committed, by their indexes.
 fn committed(moment: &Moment<'_>) -> Vec<LogEntry> {
-    let (mut frame, mut all) = (Frame::new(moment.run.setup().nodes), Vec::new());
+    let mut frame = Frame::new(moment.run.setup().nodes);
+    let mut all = Vec::new();
     for event in Vec::from_iter(past(moment)).into_iter().rev() {
         frame.apply(event);
         if let Some(NodeEvent::Committed { index }) = report(event) {

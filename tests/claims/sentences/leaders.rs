@@ -11,7 +11,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/healthy-leader-stepped-down(other, term, node)"],
         holds: |moment, args| {
-            let (other, term, leader) = (args.node(0), args.number(1), args.node(2));
+            let other = args.node(0);
+            let term = args.number(1);
+            let leader = args.node(2);
             let was = moment.was(leader);
             let follows = |voter: NodeId| {
                 let node = moment.was(voter);
@@ -40,14 +42,18 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/stepped-down-for(node, other, term) led=yes"],
         holds: |moment, args| {
-            let (leader, other, term) = (args.node(0), args.node(1), args.number(2));
+            let leader = args.node(0);
+            let other = args.node(1);
+            let term = args.number(2);
             moment.was(leader).role() == Some(Role::Leader) && has_told(moment, other, leader, term)
         },
     },
     Claim {
         says: &["elections/stepped-down-for(node, other, term) led=no"],
         holds: |moment, args| {
-            let (candidate, other, term) = (args.node(0), args.node(1), args.number(2));
+            let candidate = args.node(0);
+            let other = args.node(1);
+            let term = args.number(2);
             moment.was(candidate).role() == Some(Role::Candidate)
                 && has_told(moment, other, candidate, term)
         },
@@ -55,14 +61,16 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["elections/stepped-down(node, term) led=yes"],
         holds: |moment, args| {
-            let (node, term) = (args.node(0), args.number(1));
+            let node = args.node(0);
+            let term = args.number(1);
             moment.was(node).role() == Some(Role::Leader) && follows_in(moment, node, term)
         },
     },
     Claim {
         says: &["elections/stepped-down(node, term) led=no"],
         holds: |moment, args| {
-            let (node, term) = (args.node(0), args.number(1));
+            let node = args.node(0);
+            let term = args.number(1);
             moment.was(node).role() == Some(Role::Candidate) && follows_in(moment, node, term)
         },
     },

@@ -55,7 +55,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["log/stored-by-majority(copies, voters, entry, leader)"],
         holds: |moment, args| {
-            let (node, leader) = (moment.event.node(), moment.node(args.node(3)));
+            let node = moment.event.node();
+            let leader = moment.node(args.node(3));
             // Earlier entries of the same disk write may have the same name.
             let last = moment.node(node).synced;
             let entry = named_entry(args.text(2), moment.node(node), last..=last);
@@ -74,7 +75,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         ],
         holds: |moment, args| {
             // What is committed is never deleted.
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             // A client's retry has the same name as its first attempt.
             let deleted = (was.commit + 1..=was.last_index())
                 .rev()
@@ -108,7 +110,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             "library/log/committed-with-by(term, entry)",
         ],
         holds: |moment, args| {
-            let (node, term) = (moment.event.node(), args.number(0));
+            let node = moment.event.node();
+            let term = args.number(0);
             let is = moment.node(node);
             let committed = committed(moment, node);
             let named = named_entry(args.text(1), is, committed.clone());
@@ -213,7 +216,8 @@ fn changes_catalog(moment: &Moment<'_>, node: NodeId, name: &str) -> bool {
     let Some((of, NodeEvent::Applied { index, .. })) = moment.node_event() else {
         return false;
     };
-    let (was, is) = (moment.was(node), moment.node(node));
+    let was = moment.was(node);
+    let is = moment.node(node);
     of == node
         && named_entry(name, is, *index..=*index).is_some()
         && was.revision < is.revision

@@ -118,7 +118,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["stops/too-late(leader, term)"],
         holds: |moment, args| {
-            let (own, winner) = (is(moment), moment.node(args.node(0)));
+            let own = is(moment);
+            let winner = moment.node(args.node(0));
             (own.role(), winner.role(), winner.term)
                 == (Some(Role::Candidate), Some(Role::Leader), args.number(1))
                 && own.term <= winner.term
@@ -486,10 +487,8 @@ fn ignores(moment: &Moment<'_>, candidate: NodeId, term: u64) -> bool {
 }
 
 fn has_voters(moment: &Moment<'_>, args: &Args<'_>, are_added: bool) -> bool {
-    let (old, new) = (
-        &was(moment).configuration.voters,
-        &is(moment).configuration.voters,
-    );
+    let old = &was(moment).configuration.voters;
+    let new = &is(moment).configuration.voters;
     let sizes = [old.len() / 2 + 1, old.len(), new.len() / 2 + 1, new.len()];
     (0..4).all(|place| args.number(place + 2) == sizes[place] as u64)
         && args

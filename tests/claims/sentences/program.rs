@@ -44,7 +44,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["program/drops(node, entry)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             let mut old = was.newest_entries();
             old.any(|entry| is_called(entry, args.text(1)) && !has(is, entry))
         },

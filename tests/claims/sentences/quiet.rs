@@ -191,7 +191,8 @@ fn leader(moment: &Moment<'_>) -> Option<NodeId> {
 
 /// Whether a majority follows a leader and is connected to it, so that it can commit.
 fn is_followed(moment: &Moment<'_>, leader: NodeId) -> bool {
-    let (leader, links) = (shown(moment, leader), &moment.shown.links);
+    let leader = shown(moment, leader);
+    let links = &moment.shown.links;
     let follows = |voter: NodeId| {
         let node = shown(moment, voter);
         let is_connected = !links.get(voter, leader.node).cut && !links.get(leader.node, voter).cut;

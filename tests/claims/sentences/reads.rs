@@ -226,7 +226,8 @@ fn read_index(moment: &Moment<'_>) -> Option<u64> {
 
 /// Whether a voter has replied in the leader's term. `tests/native/explanation/story.rs` checks which replies count for a read.
 fn has_replied(moment: &Moment<'_>, voter: NodeId) -> bool {
-    let (leader, arrived) = (is(moment), moment.arrived().map(|(.., packet)| packet));
+    let leader = is(moment);
+    let arrived = moment.arrived().map(|(.., packet)| packet);
     voter == leader.node
         || arrival(moment).into_iter().chain(arrived).any(|reply| {
             (reply.from, reply.to, u64::from(reply.term)) == (voter, leader.node, leader.term)

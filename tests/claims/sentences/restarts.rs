@@ -80,7 +80,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["log/caught-up(node)"],
         holds: |moment, args| {
             // It was behind another node, and has all that any of them has.
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             let mut others = moment
                 .after
                 .nodes
@@ -128,7 +129,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["log/compacted(node, first)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             was.snapshot_index < is.snapshot_index
                 && is.snapshot_index <= is.applied
                 && is.first_index == args.number(1)
@@ -143,14 +145,16 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["log/restored-own-snapshot(node)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             is.applied == was.snapshot_index
         },
     },
     Claim {
         says: &["log/received-snapshot(node)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             let mut arrived = moment.arrived();
             let is_sent = arrived.next().is_some_and(|(_, event, packet)| {
                 (event.at, packet.to) == (moment.event.at, is.node)
@@ -162,7 +166,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["log/needed-snapshot(node)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             let mut others = moment.before.nodes.iter();
             let has_dropped = others.any(|other| other.first_index > was.applied + 1);
             has_dropped && was.applied < is.applied
@@ -188,7 +193,8 @@ fn was_leader(moment: &Moment<'_>, node: NodeId) -> bool {
 /// How many entries of the log the node of the event no longer has.
 fn lost_entries(moment: &Moment<'_>) -> u64 {
     let node = moment.event.node();
-    let (was, is) = (moment.was(node), moment.node(node));
+    let was = moment.was(node);
+    let is = moment.node(node);
     let log = was.log.iter();
     let is_lost = |index: u64, term: u64| {
         let entry = is.entry(index);

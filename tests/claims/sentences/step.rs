@@ -84,7 +84,8 @@ pub(super) fn named(moment: &Moment<'_>, text: &str, within: RangeInclusive<u64>
 
 /// Whether the node reaches this many of its voters, and these are no majority.
 pub(super) fn reaches_minority(moment: &Moment<'_>, count: u64, of: u64) -> bool {
-    let (own, links) = (is(moment), &moment.after.links);
+    let own = is(moment);
+    let links = &moment.after.links;
     let is_up = |voter: NodeId| {
         moment
             .after

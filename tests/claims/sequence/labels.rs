@@ -16,16 +16,15 @@ pub(super) fn check(diagram: &Diagram<'_>) -> Result<(), String> {
     let font = numbers(diagram.root, "font-size")[0];
     let mut taken: Vec<(f64, f64, f64, String)> = Vec::new();
     for label in diagram.all(".remark") {
-        let (id, said) = (event_in(label, "data-event"), text(label));
+        let id = event_in(label, "data-event");
+        let said = text(label);
         ensure(
             id < diagram.view.frame.events && is_true(diagram, id, said.trim_start_matches("← ")),
             || format!("“{said}” stands for {:?}", diagram.event(id)),
         )?;
-        let (x, y, half) = (
-            numbers(label, "x")[0],
-            numbers(label, "y")[0],
-            text_em(&said) * font / 2.0,
-        );
+        let x = numbers(label, "x")[0];
+        let y = numbers(label, "y")[0];
+        let half = text_em(&said) * font / 2.0;
         let is_whole =
             diagram.visible.contains(&(x - half)) && diagram.visible.contains(&(x + half));
         ensure(is_whole, || format!("“{said}” is cut off"))?;
@@ -105,14 +104,12 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
         EventKind::Delivered { packet, .. } if packet.kind == MessageKind::VoteResponse => {
             let candidate = node();
             let all = &candidate.configuration.voters;
-            let (votes, voters) = (
-                candidate
-                    .votes
-                    .iter()
-                    .filter(|voter| all.contains(voter))
-                    .count(),
-                all.len(),
-            );
+            let votes = candidate
+                .votes
+                .iter()
+                .filter(|voter| all.contains(voter))
+                .count();
+            let voters = all.len();
             said == format!("{votes} of {voters} votes")
         }
         EventKind::Delivered { sent, packet, .. } if sent.0 >= diagram.run.trace().dropped() => {

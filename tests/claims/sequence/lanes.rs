@@ -30,8 +30,9 @@ fn changes(diagram: &Diagram<'_>) -> BTreeMap<NodeId, Vec<Change>> {
     let mut events = diagram.since(oldest);
     loop {
         for node in &frame.nodes {
-            let (known, state, term) =
-                (changes.entry(node.node).or_default(), node.state, node.term);
+            let known = changes.entry(node.node).or_default();
+            let state = node.state;
+            let term = node.term;
             if known
                 .last()
                 .is_none_or(|last| (last.state, last.term) != (state, term))
@@ -145,10 +146,8 @@ fn bands(diagram: &Diagram<'_>) -> Result<(), String> {
         ensure(is_empty && to - from >= 50_000, || {
             format!("there is no wait after event {since}")
         })?;
-        let (x, width) = (
-            numbers(inside(band, "rect")[0], "x")[0],
-            numbers(inside(band, "rect")[0], "width")[0],
-        );
+        let x = numbers(inside(band, "rect")[0], "x")[0];
+        let width = numbers(inside(band, "rect")[0], "width")[0];
         let is_inside = diagram.visible.start < x - width && x + 2.0 * width < diagram.visible.end;
         let label = texts(band, "text");
         ensure(

@@ -45,7 +45,8 @@ fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
 }
 
 fn check_run(run: Run, name: &str) -> BTreeSet<String> {
-    let (first, end) = (run.trace().dropped(), run.trace().len());
+    let first = run.trace().dropped();
+    let end = run.trace().len();
     let store = Store::still(run);
     store.show_as(Picture::Sequence);
     let looks = (1..=LOOKS).zip(SCREENS.into_iter().cycle());
@@ -140,7 +141,8 @@ fn a_run_that_has_forgotten_its_beginning_is_drawn() {
 /// since the previous pause.
 #[test]
 fn diagrams_of_lessons_show_what_they_are_about() {
-    let (mut pictures, mut wrong) = (0, Vec::new());
+    let mut pictures = 0;
+    let mut wrong = Vec::new();
     let chooses = |lesson: &&BuiltInScene| {
         let scene = Scene::parse(lesson.source).expect("the lesson is valid");
         scene.pictures().contains(&Some(Picture::Sequence))

@@ -30,7 +30,8 @@ const LIMIT: Duration = Duration::from_secs(180);
 /// Runs the program, and prints the lines that differ.
 pub(crate) fn compare(program: &[OsString]) -> Result<ExitCode> {
     let since = Instant::now();
-    let (etcd, here) = (Cluster::start_etcd()?, Cluster::start_live()?);
+    let etcd = Cluster::start_etcd()?;
+    let here = Cluster::start_live()?;
     let (etcd, here) = thread::scope(|scope| {
         let etcd = scope.spawn(|| output(program, etcd));
         let here = output(program, here);
@@ -41,7 +42,8 @@ pub(crate) fn compare(program: &[OsString]) -> Result<ExitCode> {
     let line = |lines: &[String], number: usize| lines.get(number).cloned().unwrap_or_default();
     let mut differences = 0;
     for number in 0..longest {
-        let (etcd, here) = (line(&etcd, number), line(&here, number));
+        let etcd = line(&etcd, number);
+        let here = line(&here, number);
         if etcd != here {
             println!("etcd  {etcd}\nhere  {here}");
             differences += 1;

@@ -29,7 +29,8 @@ const REQUESTS_A_LEASE: usize = 8;
 pub(crate) fn extend(steps: &mut Vec<Step>, random: &mut Random, requests: usize) {
     let before = random.index(requests / 2 + 1);
     steps.extend((0..before).map(|_| step(random)));
-    let (first, second) = (*LEASES.start(), *LEASES.end());
+    let first = *LEASES.start();
+    let second = *LEASES.end();
     let ttl = 1 + random.small(3);
     steps.push(grant(first, ttl));
     let has_second = random.chance(30);

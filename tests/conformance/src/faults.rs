@@ -41,15 +41,14 @@ enum Fault {
 type Answer = (String, i32);
 
 pub(crate) fn compare() -> Result<ExitCode> {
-    let (mut compared, mut different) = (0, 0);
+    let mut compared = 0;
+    let mut different = 0;
     for fault in [Fault::NoQuorum, Fault::NewLeader] {
         let mut lines = Vec::from_iter(LINES.split("; "));
         // With a leader, its verdict depends on the machine.
         lines.extend((fault == Fault::NoQuorum).then_some("check perf"));
-        let (real, simulated) = (
-            real_answers(fault, &lines)?,
-            simulated_answers(fault, &lines)?,
-        );
+        let real = real_answers(fault, &lines)?;
+        let simulated = simulated_answers(fault, &lines)?;
         for ((line, there), here) in lines.iter().zip(real).zip(simulated) {
             compared += 1;
             if (masked(&there.0), there.1) != (masked(&here.0), here.1) {

@@ -90,7 +90,8 @@ impl LiveEtcd {
                 }
             }
             Err(status) => {
-                let (what, code) = (status.message(), status.code() as i32);
+                let what = status.message();
+                let code = status.code() as i32;
                 json!({"code": code, "message": what}).to_string()
             }
         })

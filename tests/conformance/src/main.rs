@@ -94,7 +94,8 @@ fn main() -> Result<ExitCode> {
         all.filter(|number| (Kind::of(*number) == Kind::ExpiringLeases) == waits)
             .collect()
     };
-    let (quick, slow) = (numbers(false), numbers(true));
+    let quick = numbers(false);
+    let slow = numbers(true);
     let failures = thread::scope(|scope| {
         let slow = scope.spawn(|| run(&options, &slow));
         let quick = run(&options, &quick);

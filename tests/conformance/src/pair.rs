@@ -174,7 +174,8 @@ impl Pair {
 
     /// Compares the responses to a request.
     fn compare(&mut self, request: &Request) -> Result<Option<String>> {
-        let (path, body) = (request.path, request.body_at(self.revision));
+        let path = request.path;
+        let body = request.body_at(self.revision);
         let since = Instant::now();
         let (there, here) = &self.tokens[request.client];
         let (etcd, here) = if path == WATCH {
@@ -189,7 +190,8 @@ impl Pair {
             )
         };
         self.remember(request, &body, since, &etcd, &here)?;
-        let (etcd, here) = (without_masked_fields(etcd), without_masked_fields(here));
+        let etcd = without_masked_fields(etcd);
+        let here = without_masked_fields(here);
         Ok((etcd != here).then(|| format!("{path} {body}\n  etcd {etcd}\n  here {here}")))
     }
 
@@ -383,7 +385,8 @@ impl Pair {
                 list.get(index)
                     .map_or("nothing".to_owned(), Value::to_string)
             };
-            let (etcd, here) = (show(&etcd), show(&here));
+            let etcd = show(&etcd);
+            let here = show(&here);
             format!("watch {body}, event {index}\n  etcd {etcd}\n  here {here}")
         }))
     }

@@ -202,14 +202,17 @@ pub(crate) fn maybe(
     name: &str,
     value: Value,
 ) {
-    if let (true, Value::Object(fields)) = (random.chance(percent), fields) {
+    if random.chance(percent)
+        && let Value::Object(fields) = fields
+    {
         fields.insert(name.to_owned(), value);
     }
 }
 
 pub(crate) fn put(random: &mut Random) -> Value {
     let mut fields = json!({ "key": key(random) });
-    let (given, leased) = (value(random), json!(lease(random)));
+    let given = value(random);
+    let leased = json!(lease(random));
     maybe(random, 90, &mut fields, "value", given);
     maybe(random, 25, &mut fields, "lease", leased);
     maybe(random, 30, &mut fields, "prev_kv", json!(true));

@@ -72,7 +72,8 @@ fn random_step(random: &mut Random) -> Step {
     let mut step = match random.below(100) {
         0..=29 => auth_step(random),
         30..=37 => {
-            let (user, password) = (one(random, &USERS), one(random, &PASSWORDS));
+            let user = one(random, &USERS);
+            let password = one(random, &PASSWORDS);
             authenticate(1 + random.index(CLIENTS - 2), user, password)
         }
         38..=43 => {

@@ -59,13 +59,15 @@ impl BackupFuzzer {
     /// The reader panics or needs too much memory, or no cluster starts with what it has taken.
     #[must_use]
     pub fn check(&self, seed: u64) -> bool {
-        let (mut dice, mut file) = (Dice::new(seed), self.file.clone());
+        let mut dice = Dice::new(seed);
+        let mut file = self.file.clone();
         for _ in 0..=dice.roll(3) {
             let page = dice.roll(file.len() as u64 / PAGE_BYTES) * PAGE_BYTES;
             // Headers and elements are at the beginning of a page.
             let reach = dice.choose(&[16, 64, 256, PAGE_BYTES - 4]);
             let at = usize::try_from(page + dice.roll(reach)).expect("it is in the file");
-            let (any, size) = (dice.draw().to_le_bytes()[0], dice.choose(&[1, 1, 1, 4]));
+            let any = dice.draw().to_le_bytes()[0];
+            let size = dice.choose(&[1, 1, 1, 4]);
             file[at..at + size].fill(dice.choose(&[0, 1, 2, 0x7f, 0xff, any, any % 16]));
         }
         let before = MEMORY.current_usage();

@@ -135,7 +135,8 @@ impl InputGenerator {
 fn stored(bytes: &[u8]) -> Vec<u8> {
     let len = u16::try_from(bytes.len()).unwrap_or(u16::MAX);
     let bytes = &bytes[..usize::from(len)];
-    let (low, high) = (len.to_le_bytes(), (!len).to_le_bytes());
+    let low = len.to_le_bytes();
+    let high = (!len).to_le_bytes();
     let mut block = vec![1, low[0], low[1], high[0], high[1]];
     block.extend_from_slice(bytes);
     block

@@ -83,7 +83,8 @@ mod native {
                 );
             }
         }
-        let (fuzzer, backups) = (BackupFuzzer::default(), inputs / INPUTS_PER_BACKUP);
+        let fuzzer = BackupFuzzer::default();
+        let backups = inputs / INPUTS_PER_BACKUP;
         let taken = (0..backups)
             .filter(|done| fuzzer.check(seed.wrapping_mul(backups).wrapping_add(*done)));
         println!("{backups} damaged backups: {} taken", taken.count());
@@ -91,7 +92,8 @@ mod native {
     }
 
     fn arguments() -> Result<(u64, u64)> {
-        let (mut inputs, mut seed) = (1_000_000, 1);
+        let mut inputs = 1_000_000;
+        let mut seed = 1;
         let mut parser = Parser::from_env();
         while let Some(arg) = parser.next()? {
             match arg {

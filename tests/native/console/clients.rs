@@ -54,10 +54,8 @@ fn ipv6_addresses_stand_for_nodes() {
 
 #[test]
 fn a_watch_takes_its_keys_from_the_environment() {
-    let (key, end) = (
-        "export ETCDCTL_WATCH_KEY=a",
-        "export ETCDCTL_WATCH_RANGE_END=c",
-    );
+    let key = "export ETCDCTL_WATCH_KEY=a";
+    let end = "export ETCDCTL_WATCH_RANGE_END=c";
     let lines = [
         key,
         end,

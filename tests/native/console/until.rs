@@ -28,7 +28,8 @@ fn a_page_waits_for_a_condition_like_the_console() {
         });
         let entry = typed.type_line(n(1), &format!("until {condition}"));
 
-        let (frame, now) = (page.run.frame(), page.run.now());
+        let frame = page.run.frame();
+        let now = page.run.now();
         let until = ConditionWait::parse(condition, frame, now).expect("the condition is valid");
         assert!(condition.starts_with(&until.to_string()), "{until}");
         let result = loop {

@@ -52,8 +52,9 @@ impl Lab {
 
     /// Returns the number of the line.
     pub(super) fn event(&mut self, kind: &str, node: usize, mut fields: Value) -> usize {
-        (fields["t"], fields["ev"], fields["node"]) =
-            (json!(self.lines.len()), json!(kind), json!(node));
+        fields["t"] = json!(self.lines.len());
+        fields["ev"] = json!(kind);
+        fields["node"] = json!(node);
         self.lines.push(fields);
         self.lines.len()
     }

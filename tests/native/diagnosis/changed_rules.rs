@@ -51,7 +51,8 @@ fn first_effect(changed: &Run, correct: &Run) -> Option<EventId> {
 
 /// The words of a row in `changed_rules.txt`.
 fn first_departure(script: &Script, change: RuleChange) -> String {
-    let (played, correct) = (harmful_run(script, change), Played::without(script, change));
+    let played = harmful_run(script, change);
+    let correct = Played::without(script, change);
     let (lines, verdict) = diagnose(&played);
     let Some(first) = verdict.departures.first() else {
         return format!("{change} is not diagnosed");
@@ -72,7 +73,9 @@ fn first_departure(script: &Script, change: RuleChange) -> String {
     };
     let [acts, seen] =
         [effect, line.event].map(|id| played.step_of(id).expect("the rule is changed by then"));
-    let (node, kind, rule) = (line.node, line.kind.name(), first.rule.name());
+    let node = line.node;
+    let kind = line.kind.name();
+    let rule = first.rule.name();
     format!("{change} {acts} {seen} {node} {kind} {rule} {link}")
 }
 

@@ -109,7 +109,8 @@ fn correct_nodes_are_never_blamed() {
     for seed in sample(25, 0..2_000) {
         let mut dice = Dice::new(seed);
         let run = random_run(seed, &mut dice);
-        let (nodes, mut lines) = (run.setup().nodes, transcribe(&run));
+        let nodes = run.setup().nodes;
+        let mut lines = transcribe(&run);
         delay(&mut lines, dice.choose(&[0, 4, 20, 100]), &mut dice);
         let has_crashes = lines.iter().any(|line| line.kind == Kind::Crash);
         let dialect = Dialect::random(&mut dice, has_crashes);

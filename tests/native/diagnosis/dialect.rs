@@ -95,7 +95,9 @@ impl Dialect {
         };
         let mut text = format!("{{\"t\":0,\"ev\":\"begin\",\"nodes\":{nodes}}}\n");
         for line in lines.iter().filter(|line| self.shows(line)) {
-            let (at, name, node) = (line.at, line.kind.name(), line.node.index());
+            let at = line.at;
+            let name = line.kind.name();
+            let node = line.node.index();
             let fields = writer.fields(line);
             writeln!(text, r#"{{"t":{at},"ev":"{name}","node":{node}{fields}}}"#)
                 .expect("a string has room");
@@ -108,7 +110,8 @@ impl Dialect {
     }
 
     fn entry(&self, term: u64, command: &str) -> String {
-        let (term_name, command_name) = (self.entry_term, self.command);
+        let term_name = self.entry_term;
+        let command_name = self.command;
         format!(
             r#"{{"{term_name}":{},"{command_name}":{command}}}"#,
             self.term(term)
@@ -124,8 +127,10 @@ impl Dialect {
         let Self {
             candidate, leader, ..
         } = self;
-        let (term, log_term) = (self.term(request.term), self.term(request.log_term));
-        let (from, index) = (request.from.index(), request.index);
+        let term = self.term(request.term);
+        let log_term = self.term(request.log_term);
+        let from = request.from.index();
+        let index = request.index;
         match request.kind {
             MessageKind::VoteRequest => (
                 "RequestVote",

@@ -50,7 +50,8 @@ pub(crate) fn delay(lines: &mut [Line], reach: u64, dice: &mut Dice) {
 
 /// The nodes, each with the ends of the snapshots that it has saved after applying their last entries.
 fn own_snapshots(lines: &[Line]) -> BTreeSet<(usize, u64)> {
-    let (mut applied, mut snapshots) = (BTreeSet::new(), BTreeSet::new());
+    let mut applied = BTreeSet::new();
+    let mut snapshots = BTreeSet::new();
     for line in lines {
         let node = line.node.index();
         match &line.kind {

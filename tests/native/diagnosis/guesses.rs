@@ -16,7 +16,9 @@ fn assert_doubt(lab: &Lab, words: &str) {
 
 /// A node wins term 1, and commits an entry. The last two of its six saves follow the first apply.
 fn one_election(leader: usize) -> Lab {
-    let (mut lab, follower, vote) = (Lab::new(), (leader + 1) % 3, i32::try_from(leader).unwrap());
+    let mut lab = Lab::new();
+    let follower = (leader + 1) % 3;
+    let vote = i32::try_from(leader).unwrap();
     lab.elect(leader, follower, 1, &[]);
     for (before, new) in [(&[][..], &[1][..]), (&[1], &[])] {
         lab.save(leader, 1, vote, &[1]);
@@ -95,7 +97,8 @@ fn unsaved_votes_are_found() {
     for saves_once in [true, false] {
         let mut lab = Lab::new();
         for term in 1..5 {
-            let (candidate, voter) = (term % 3, (term + 1) % 3);
+            let candidate = term % 3;
+            let voter = (term + 1) % 3;
             lab.save(candidate, term, -1, &[]);
             let vote = lab.ask((candidate, voter), term, &[]);
             lab.save(voter, term, -1, &[]);
@@ -196,10 +199,8 @@ fn an_empty_log_does_not_decide_what_last_log_index_means() {
 /// A negative prevLogIndex is a departure only if the log begins at 1 and the request does not include its dummy.
 #[test]
 fn a_negative_index_is_told_from_another_numbering() {
-    let (dummy, entry) = (
-        json!({"Term": 0, "Command": null}),
-        json!({"Term": 1, "Command": 101}),
-    );
+    let dummy = json!({"Term": 0, "Command": null});
+    let entry = json!({"Term": 1, "Command": 101});
     for (entries, is_wrong) in [(json!([entry]), true), (json!([dummy, entry]), false)] {
         let mut lab = Lab::working();
         let line = lab.apply(0, 1) + 1;

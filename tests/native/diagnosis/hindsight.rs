@@ -48,7 +48,8 @@ fn misdeed(past: &[&str], nodes: u8, dice: &mut Dice) -> Option<Value> {
         .collect();
     let model = (!models.is_empty()).then(|| dice.choose(&models))?;
     let mut line: Value = serde_json::from_str(model).unwrap();
-    (line["t"], line["node"]) = (Value::Null, json!(dice.choose(&Vec::from_iter(0..nodes))));
+    line["t"] = Value::Null;
+    line["node"] = json!(dice.choose(&Vec::from_iter(0..nodes)));
     distort(&mut line[field], dice);
     Some(line)
 }
@@ -56,11 +57,13 @@ fn misdeed(past: &[&str], nodes: u8, dice: &mut Dice) -> Option<Value> {
 /// Wherever a correct run is cut off, and whatever the nodes do afterwards, no step before the cut is blamed.
 #[test]
 fn a_later_violation_never_makes_an_earlier_step_guilty() {
-    let (mut cases, mut found) = (0, 0);
+    let mut cases = 0;
+    let mut found = 0;
     for seed in sample_with(&[2, 14, 26, 51, 69, 173], 1, 0..300) {
         let mut dice = Dice::new(seed);
         let run = random_run(seed, &mut dice);
-        let (nodes, mut lines) = (run.setup().nodes, transcribe(&run));
+        let nodes = run.setup().nodes;
+        let mut lines = transcribe(&run);
         delay(&mut lines, dice.choose(&[0, 20]), &mut dice);
         let text = Dialect::random(&mut dice, true).write(nodes, &lines);
         let all: Vec<_> = text.lines().collect();

@@ -35,8 +35,9 @@ impl Timed {
     }
 
     fn event(&mut self, kind: &str, node: usize, mut fields: Value) -> &mut Self {
-        (fields["t"], fields["ev"], fields["node"]) =
-            (json!(self.ms * 1000), json!(kind), json!(node));
+        fields["t"] = json!(self.ms * 1000);
+        fields["ev"] = json!(kind);
+        fields["node"] = json!(node);
         self.lines.push(fields);
         self
     }

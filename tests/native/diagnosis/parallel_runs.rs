@@ -30,7 +30,8 @@ fn runs_are_told_apart() {
 #[test]
 fn a_torn_line_costs_the_others_nothing() {
     let mut lines = in_turns();
-    let (torn, events) = (lines.len() - 2, lines.len() / 3 - 1);
+    let torn = lines.len() - 2;
+    let events = lines.len() / 3 - 1;
     while lines[torn].pop().is_some() {
         let trace = read(lines.concat().as_bytes(), &[]).unwrap();
         let counts: Vec<_> = trace.tests.iter().map(|test| test.events.len()).collect();

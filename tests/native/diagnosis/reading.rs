@@ -72,7 +72,8 @@ fn the_same_trace_may_be_written_differently() {
 /// Each test of a file is judged on its own, and lines count through the file.
 #[test]
 fn a_file_may_have_several_tests() {
-    let (clean, (text, line)) = (Lab::working().text(), with_mistake());
+    let clean = Lab::working().text();
+    let (text, line) = with_mistake();
     let offset = u32::try_from(clean.lines().count()).unwrap();
     assert_eq!(
         first_departures(&format!("{clean}{text}{clean}"), &[]),

@@ -123,10 +123,8 @@ impl Transcript<'_> {
     }
 
     fn on_node_event(&mut self, node: NodeId, event: &Event, inner: &NodeEvent) {
-        let (life, shown) = (
-            &mut self.lives[node.index()],
-            &self.frame.nodes[node.index()],
-        );
+        let life = &mut self.lives[node.index()];
+        let shown = &self.frame.nodes[node.index()];
         match inner {
             NodeEvent::Started { .. } => {
                 *life = Life {
@@ -194,7 +192,8 @@ impl Transcript<'_> {
     }
 
     fn send(&mut self, request: Packet) -> usize {
-        let (call, sender) = (self.calls.len(), &self.frame.nodes[request.from.index()]);
+        let call = self.calls.len();
+        let sender = &self.frame.nodes[request.from.index()];
         let indexes = (u64::from(request.index) + 1..).take(request.entries.into());
         let entries = indexes
             .map(|index| sender.entry(index).expect("a leader sends from its log"))

@@ -272,7 +272,8 @@ fn recorded_errors_are_reencoded_byte_for_byte() {
             let body: Value = serde_json::from_str(response).expect(&name);
             let is_line = body["error"].is_object();
             let reported = if is_line { &body["error"] } else { &body };
-            let (code, message) = (&reported["code"], &reported["message"]);
+            let code = &reported["code"];
+            let message = &reported["message"];
             let same = |error: &&Error| {
                 json!(error.message()) == *message && json!(error.code() as u8) == *code
             };

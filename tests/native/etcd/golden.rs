@@ -128,7 +128,8 @@ impl Replay {
         }
         substitute("\"name\":\"one\"".to_owned(), "\"name\":\"n1\"".to_owned());
         for port in 1..=9 {
-            let (client, peer) = (23_790 + port, 23_800 + port);
+            let client = 23_790 + port;
+            let peer = 23_800 + port;
             let node = if start.members == 1 && port == 5 {
                 1
             } else {
@@ -198,7 +199,8 @@ impl Replay {
             mask(&mut value);
             value
         };
-        let (etcd, here) = (read(&self.translate(recorded)), read(response));
+        let etcd = read(&self.translate(recorded));
+        let here = read(response);
         if here == json!(TIMED_OUT) {
             let code = etcd.get("code").or_else(|| etcd.pointer("/error/code"));
             let retried = [Code::Unavailable, Code::DeadlineExceeded];

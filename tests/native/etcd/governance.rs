@@ -63,7 +63,8 @@ fn a_wiped_voter_can_vote_twice_in_one_term() {
 #[test]
 fn a_wiped_follower_halts_when_its_leader_contacts_it() {
     let mut lab = Lab::with_leader(3, 10);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.succeed(leader, put("a", "1"));
     lab.run_for(1_000_000);
     let wipe = Action::Wipe { node: follower };
@@ -105,7 +106,8 @@ fn a_wiped_follower_halts_when_its_leader_contacts_it() {
 fn leadership_can_be_transferred() {
     let mut lab = Lab::with_leader(5, 11);
     let transfer = |node, to| Action::TransferLeader { node, to };
-    let (leader, to) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let to = lab.follower();
     let term = lab.run.frame().leader().unwrap().term;
     assert_eq!(
         lab.run.act(transfer(to, leader)),
@@ -160,7 +162,8 @@ fn election_timeouts_can_be_set_manually() {
 #[test]
 fn a_paused_node_refuses_administrative_actions() {
     let mut lab = Lab::with_leader(3, 11);
-    let (node, to) = (lab.leader(), lab.follower());
+    let node = lab.leader();
+    let to = lab.follower();
     lab.act(Action::Pause { node });
     for action in [
         Action::Pause { node },
@@ -201,7 +204,8 @@ fn a_wipe_keeps_the_machine() {
 fn a_join_replaces_the_machine() {
     let mut lab = Lab::with_leader(3, 16);
     lab.run_for(6_000_000);
-    let (leader, node) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let node = lab.follower();
     lab.succeed(leader, remove(member_id(node.raft_id())));
     lab.until("the member's removal", |frame| {
         frame.node(node).unwrap().state == NodeState::Removed

@@ -292,7 +292,8 @@ fn an_answer_of_a_controller_is_told_from_a_command() {
         deployment.to_string().into_bytes()
     };
     let is_answer = |now, before| kubernetes::is_by_controller(now, Some(before));
-    let (before, scaled) = (deployment(5, "10:00"), deployment(6, "10:00"));
+    let before = deployment(5, "10:00");
+    let scaled = deployment(6, "10:00");
     assert!(!is_answer(&scaled, &before));
     assert!(is_answer(&deployment(6, "10:01"), &scaled));
 }

@@ -107,7 +107,8 @@ fn with_leader_clock(rate_ppm: i32) -> (Lab, NodeId) {
 #[test]
 fn lease_ids_are_generated_and_short_ttls_are_raised() {
     let mut lab = Lab::with_leader(3, 1);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let first = grant(&mut lab, follower, 0, 60).unwrap();
     let second = grant(&mut lab, leader, 0, 60).unwrap();
     assert!(first.id > 0 && second.id > 0 && first.id != second.id);
@@ -136,7 +137,8 @@ fn lease_ids_are_generated_and_short_ttls_are_raised() {
 #[test]
 fn only_the_leader_tracks_the_remaining_ttl() {
     let mut lab = Lab::with_leader(3, 2);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     grant(&mut lab, leader, 7, 100).unwrap();
     put_on(&mut lab, follower, "/b", 7);
     put_on(&mut lab, follower, "/a", 7);
@@ -179,7 +181,8 @@ fn only_the_leader_tracks_the_remaining_ttl() {
 #[test]
 fn leases_are_listed_in_order_of_expiry() {
     let mut lab = Lab::with_leader(3, 3);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     for (id, ttl) in [(20, 50), (-3, 100), (5, 60)] {
         grant(&mut lab, leader, id, ttl).unwrap();
     }
@@ -312,7 +315,8 @@ fn a_lease_does_not_expire_without_a_quorum() {
 #[test]
 fn lease_requests_survive_message_loss_and_leader_changes() {
     let mut lab = Lab::with_leader(3, 8);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     grant(&mut lab, leader, 7, 100).unwrap();
     lab.act(Action::Link {
         from: follower,
@@ -341,7 +345,8 @@ fn lease_requests_survive_message_loss_and_leader_changes() {
 #[test]
 fn an_expired_lease_cannot_be_kept_alive() {
     let mut lab = Lab::with_leader(3, 9);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     grant(&mut lab, leader, 7, 2).unwrap();
     let time = lease_timer(&lab, leader, 7).unwrap();
     lab.run.advance(time.expires_at);
@@ -422,7 +427,8 @@ fn leases_survive_restarts_and_snapshots() {
     setup.options.catch_up_entries = 0;
     let mut lab = Lab::with_setup(setup, 11);
     lab.until("a leader", |frame| frame.leader().is_some());
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.crash(follower);
     grant(&mut lab, leader, 7, 60).unwrap();
     for key in ["/a", "/b", "/c", "/d", "/e", "/f", "/g"] {

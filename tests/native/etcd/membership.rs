@@ -287,7 +287,8 @@ fn a_disconnected_or_paused_member_counts_as_unhealthy() {
     };
     for case in 0..3 {
         let mut lab = healthy_cluster(3, 5);
-        let (mut leader, node) = (lab.leader(), lab.follower());
+        let mut leader = lab.leader();
+        let node = lab.follower();
         let (begin, end) = match case {
             0 => (cut(node, leader, true), cut(node, leader, false)),
             1 => (cut(leader, node, true), Action::Heal),
@@ -329,7 +330,8 @@ fn the_last_member_cannot_be_removed() {
 #[test]
 fn a_removed_follower_halts_and_can_join_as_a_new_member() {
     let mut lab = healthy_cluster(3, 7);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let id = member_id(&mut lab, leader, follower);
     lab.succeed(leader, put("a", "1"));
     lab.succeed(leader, remove(id));
@@ -428,7 +430,8 @@ fn invalid_configurations_are_refused() {
     let node = lab.leader();
     let mut attempt = |voters: &[u8], learners: &[u8]| {
         let nodes = |numbers: &[u8]| numbers.iter().copied().map(n).collect();
-        let (voters, learners) = (nodes(voters), nodes(learners));
+        let voters = nodes(voters);
+        let learners = nodes(learners);
         lab.run.act(Action::Reconfigure {
             node,
             voters,

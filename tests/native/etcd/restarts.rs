@@ -84,7 +84,8 @@ fn a_restarted_node_applies_only_what_its_database_lacks() {
     let mut lacking = 0;
     for seed in 0..40 {
         let mut lab = Lab::with_leader(3, seed);
-        let (leader, node) = (lab.leader(), lab.follower());
+        let leader = lab.leader();
+        let node = lab.follower();
         let mut long_ago = 0;
         let crashed_at = lab.run.now() + SECOND + seed * 7_000;
         let mut number = 0;
@@ -129,7 +130,8 @@ fn a_crash_right_after_a_compaction_restores_the_catalog_before_it() {
     let mut before_compaction = 0;
     for seed in 0..40 {
         let mut lab = Lab::with_leader(3, seed);
-        let (leader, node) = (lab.leader(), lab.follower());
+        let leader = lab.leader();
+        let node = lab.follower();
         for value in ["a", "b", "c"] {
             lab.succeed(leader, put("k", value));
         }
@@ -172,7 +174,8 @@ fn a_crash_right_after_a_compaction_restores_the_catalog_before_it() {
 fn a_database_is_never_ahead_of_the_log() {
     for seed in 0..20 {
         let mut lab = Lab::with_leader(3, seed);
-        let (leader, node) = (lab.leader(), lab.follower());
+        let leader = lab.leader();
+        let node = lab.follower();
         lab.succeed(leader, put("k", "durable"));
         lab.run_for(SECOND);
         lab.act(Action::Disk {
@@ -360,7 +363,8 @@ fn a_read_right_after_an_election_does_not_wait_for_a_repetition() {
         };
         let mut lab = Lab::with_setup(setup, 5);
         lab.until("a leader", |frame| frame.leader().is_some());
-        let (leader, asked_at) = (lab.leader(), lab.run.now());
+        let leader = lab.leader();
+        let asked_at = lab.run.now();
         let read = lab.request(leader, get("k"));
         assert!(lab.outcome(read).is_ok());
         lab.run.now() - asked_at

@@ -79,7 +79,8 @@ fn a_log_is_compacted_after_snapshot_entries() {
 fn a_follower_far_behind_receives_a_snapshot() {
     for seed in 0..5 {
         let mut lab = with_snapshots(3, seed, 10, 2);
-        let (leader, follower) = (lab.leader(), lab.follower());
+        let leader = lab.leader();
+        let follower = lab.follower();
         lab.crash(follower);
         fill(&mut lab, leader, 0..40);
         lab.restart(follower);
@@ -99,7 +100,8 @@ fn a_follower_far_behind_receives_a_snapshot() {
 #[test]
 fn a_follower_slightly_behind_receives_entries() {
     let mut lab = with_snapshots(3, 2, 10, 30);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.crash(follower);
     fill(&mut lab, leader, 0..25);
     assert!(lab.run.frame().node(leader).unwrap().snapshot_index > 0);
@@ -198,7 +200,8 @@ fn a_crash_reverts_an_unsynced_snapshot() {
     lab.until("a leader, and its first entry on every node", |frame| {
         frame.leader().is_some() && frame.nodes.iter().all(|node| node.applied > 0)
     });
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     fill(&mut lab, leader, 0..3);
     lab.until("every node to apply every entry", all_entries_applied);
     lab.run_for(1_000_000);
@@ -226,7 +229,8 @@ fn a_crash_reverts_an_unsynced_snapshot() {
 #[test]
 fn a_lost_snapshot_is_sent_again() {
     let mut lab = with_snapshots(3, 6, 10, 0);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.crash(follower);
     fill(&mut lab, leader, 0..30);
     lab.restart(follower);

@@ -34,7 +34,8 @@ fn write(lab: &mut Lab, node: u8) {
 
 /// Asks the first question that is offered, and checks each example on the run that its link opens.
 fn ask(run: &Run, size: u32) -> (Vec<Group>, Option<Safety>) {
-    let (mut stories, events) = (Stories::new(run), run.trace().len());
+    let mut stories = Stories::new(run);
+    let events = run.trace().len();
     stories.read(run, events);
     let question =
         FuturesQuestion::offered(run, run.frame(), stories.at(events).as_ref()).remove(0);
@@ -63,7 +64,9 @@ fn ask(run: &Run, size: u32) -> (Vec<Group>, Option<Safety>) {
 }
 
 fn through_link(run: &Run, actions: Vec<Action>) -> Run {
-    let (mut recording, step, at) = (run.recording().clone(), run.steps(), run.now());
+    let mut recording = run.recording().clone();
+    let step = run.steps();
+    let at = run.now();
     let recorded = |action| glassraft_run::RecordedAction { step, at, action };
     recording.actions.extend(actions.into_iter().map(recorded));
     let fragment = link::encode(&recording).expect("it is short");
@@ -95,7 +98,8 @@ fn outcomes(groups: &[Group]) -> Vec<Outcome> {
 #[test]
 fn no_future_loses_a_safe_write_and_each_example_ends_as_counted() {
     for system in SYSTEMS {
-        let (mut seen, mut safeties) = (BTreeSet::new(), Vec::new());
+        let mut seen = BTreeSet::new();
+        let mut safeties = Vec::new();
         for (nodes, reached, client) in [(3, 3, 1), (3, 2, 2), (4, 2, 1), (5, 2, 2), (5, 3, 1)] {
             let mut lab = cluster(system, nodes, reached.into());
             let groups = vec![(1..=reached).map(n).collect(), (2..=nodes).map(n).collect()];

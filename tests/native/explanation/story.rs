@@ -51,7 +51,8 @@ fn highlights(run: &Run, start: u64) -> impl Iterator<Item = Highlight> {
 
 /// What the leader counts while a console line runs.
 fn counts(lab: &mut Lab, line: &str) -> Vec<Count> {
-    let (leader, start) = (lab.leader(), lab.run.trace().len());
+    let leader = lab.leader();
+    let start = lab.run.trace().len();
     lab.type_line(leader, line);
     lab.run_for(2_000_000);
     let counted = highlights(&lab.run, start).filter_map(|highlight| match highlight {
@@ -107,10 +108,8 @@ fn a_later_leader_commits_an_interrupted_write() {
     lab.crash(leader);
     assert_eq!(story_at(&lab.run, u64::MAX).ahead, [Ahead::Fate]);
     lab.run_for(8_000_000);
-    let (story, next) = (
-        story_at(&lab.run, u64::MAX),
-        lab.run.frame().leader().unwrap(),
-    );
+    let story = story_at(&lab.run, u64::MAX);
+    let next = lab.run.frame().leader().unwrap();
     assert_eq!(story.lines[0].nodes, [leader]);
     for story_event in [
         StoryEvent::Succeeded { has_entry: true },
@@ -297,7 +296,8 @@ fn the_past_reads_as_it_did_at_the_time() {
     let checked = sample_size(120, 400);
     for system in systems::all() {
         let run = Run::replay(&soak(1, SoakOptions::of_system(system, 2_000)).recording).unwrap();
-        let (mut then, mut later) = (Stories::new(&run), Stories::new(&run));
+        let mut then = Stories::new(&run);
+        let mut later = Stories::new(&run);
         later.read(&run, u64::MAX);
         for pair in stops(&run, 0).windows(2).take(checked) {
             then.read(&run, pair[1]);
@@ -335,7 +335,8 @@ fn a_story_is_continued_after_another_has_begun() {
     lab.run_for(1_000_000);
     let finished = story_at(&lab.run, lab.run.trace().len());
     lab.succeed(leader, put("k", "emma"));
-    let (mut stories, events) = (Stories::new(&lab.run), lab.run.trace().len());
+    let mut stories = Stories::new(&lab.run);
+    let events = lab.run.trace().len();
     stories.read(&lab.run, events);
     assert_ne!(stories.at(events).as_ref(), Some(&finished));
     assert_eq!(stories.continued(&begun, events), Some(finished));

@@ -53,7 +53,8 @@ fn every_step_of_every_scene_holds_for_any_seed() {
                         let seed = seed
                             .map(|seed| format!("--seed {seed} "))
                             .unwrap_or_default();
-                        let (name, system) = (scene.name, system.name());
+                        let name = scene.name;
+                        let system = system.name();
                         panic!("glassraft lesson {seed}{name}, on {system}: {error}");
                     }
                 }
@@ -238,7 +239,8 @@ fn texts_fit_beside_the_picture() {
         for step in &played.steps {
             let mut check = |what: &str, found: usize, most: usize| {
                 if found > most {
-                    let (name, heading) = (scene.name, &step.heading);
+                    let name = scene.name;
+                    let heading = &step.heading;
                     too_long.push(format!("{name}, {heading}, {what}: {found} of {most}"));
                 }
             };
@@ -513,7 +515,8 @@ fn the_number_of_the_step_is_right_in_every_part() {
         let [first, second, third] = lines.map(part);
         format!("---\ntitle: T\n---\n{first}\n## Head\n{second}\nWho?\n\n- [ ] a\n- [x] b\n{third}")
     };
-    let (good, wrong) = ("expect time >= 0s", "expect leader");
+    let good = "expect time >= 0s";
+    let wrong = "expect leader";
     for (lines, number) in [
         ([wrong, good, good], 0),
         ([good, wrong, good], 1),

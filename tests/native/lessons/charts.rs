@@ -122,7 +122,8 @@ fn the_lesson_on_figure_16_agrees_with_its_trials() {
 fn the_lesson_on_the_cost_of_a_write_agrees_with_its_trials() {
     use Operation::{LinearizableRead, LocalRead, SlowFollower, SlowMajority, Write};
     let mut claims = Claims::of("the-cost-of-a-write");
-    let (usual, slow_disks) = (claims.chart(2), claims.chart(5));
+    let usual = claims.chart(2);
+    let slow_disks = claims.chart(5);
     assert!([3, 4].iter().all(|pause| claims.chart(*pause).0 == usual.0));
     let [three, nine] = [3, 9].map(|nodes| usual.cost(Write, nodes));
     claims.confirm(
@@ -167,7 +168,8 @@ fn the_lesson_on_the_cost_of_a_write_agrees_with_its_trials() {
 #[test]
 fn the_lesson_on_data_centres_agrees_with_its_trials() {
     let mut claims = Claims::of("one-two-three-sites");
-    let (five, six) = (claims.chart(2), claims.chart(4));
+    let five = claims.chart(2);
+    let six = claims.chart(4);
     assert!([3, 5].iter().all(|pause| claims.chart(*pause).0 == five.0));
     let survives = |sites, failed| five.sites(sites, Some(failed)).unfinished == 0;
     let stops = |chart: &Chart, failed| chart.sites(2, Some(failed)).points.is_empty();

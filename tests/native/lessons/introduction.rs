@@ -62,7 +62,8 @@ fn figure(name: &str) -> BlockingConsole {
 fn the_page_links_to_these_figures() {
     let links = FIGURES.map(|(name, _)| {
         let console = figure(name);
-        let (events, at) = (console.run().frame().events, console.run().now());
+        let events = console.run().frame().events;
+        let at = console.run().now();
         let whole = link::encode(console.run().recording()).unwrap();
         let moment = link::with_moment(&whole, Position { events, at });
         let picture = if name == "election" {

@@ -87,7 +87,8 @@ fn each_built_in_lecture_takes_about_as_long_as_its_title_says() {
 #[test]
 fn the_longest_lecture_has_a_vote_on_each_section_and_all_views() {
     let source = LectureSource::built_in("the-raft-paper-in-90-minutes").unwrap();
-    let (mut sections, mut pictures) = (Vec::new(), Vec::new());
+    let mut sections = Vec::new();
+    let mut pictures = Vec::new();
     for content in contents(source.text()) {
         if let Content::Lesson(lesson) = content {
             let scene = Scene::parse(lesson.text()).unwrap();
@@ -168,7 +169,8 @@ fn a_lecture_is_read_as_people_type_and_save_it() {
 
 #[test]
 fn a_mistake_is_reported_with_its_line() {
-    let (crowded, endless) = ("- a\n".repeat(11), "## A\n".repeat(MAX_PARTS));
+    let crowded = "- a\n".repeat(11);
+    let endless = "## A\n".repeat(MAX_PARTS);
     for (parts, line, reason) in [
         ("## Lesson: an-elektion", 4, "no lesson `an-elektion'"),
         ("## Leson: an-election", 4, "`## Lesson: an-election'"),

@@ -18,9 +18,12 @@ fn pauses() -> String {
         for system in Scene::parse(lesson.source).unwrap().system_kinds() {
             let played = play_on(Some(*system), lesson.source, None).unwrap();
             for (number, pause) in (1..).zip(played.pauses()) {
-                let (name, system, step, run) =
-                    (lesson.name, system.name(), pause.step + 1, pause.run + 1);
-                let (events, at) = (pause.position.events, pause.position.at);
+                let name = lesson.name;
+                let system = system.name();
+                let step = pause.step + 1;
+                let run = pause.run + 1;
+                let events = pause.position.events;
+                let at = pause.position.at;
                 writeln!(lines, "{name} {system} {number} {step} {run} {events} {at}").unwrap();
             }
         }
@@ -42,7 +45,8 @@ fn each_pause_of_a_lesson_stays_at_its_moment() {
             .filter(|line| !other.lines().any(|it| it == *line));
         missing.map(str::to_owned).collect()
     };
-    let (moved, new) = (only_in(&recorded, &found), only_in(&found, &recorded));
+    let moved = only_in(&recorded, &found);
+    let new = only_in(&found, &recorded);
     assert!(
         moved.is_empty() && new.is_empty(),
         "recorded: {moved:#?}\nfound: {new:#?}"

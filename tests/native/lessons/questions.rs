@@ -49,7 +49,8 @@ fn questions() -> Vec<(&'static str, PlayedQuestion)> {
 
 /// The share of the questions that a strategy is expected to get right.
 fn score(questions: &[(&str, PlayedQuestion)], strategy: Strategy) -> f64 {
-    let (mut right, mut asked) = (0.0, 0.0);
+    let mut right = 0.0;
+    let mut asked = 0.0;
     for (_, question) in questions {
         let answers = question.answers.iter().zip(0..);
         let ratings: Vec<i64> = answers
@@ -96,6 +97,7 @@ fn right_answers_are_spread_and_wrong_ones_have_a_reason() {
             );
         }
     }
-    let (least, most) = (rights.iter().min().unwrap(), rights.iter().max().unwrap());
+    let least = rights.iter().min().unwrap();
+    let most = rights.iter().max().unwrap();
     assert!(most - least <= 3, "A, B and C: {rights:?}");
 }

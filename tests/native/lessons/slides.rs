@@ -232,7 +232,8 @@ fn each_recorded_run_opens_before_its_outcome() {
             label,
             &format!("stand n1; run 200ms; {before}"),
         );
-        let (events, at) = (console.run().frame().events, console.run().now());
+        let events = console.run().frame().events;
+        let at = console.run().now();
         printed += &play(&mut console, label, after);
         let told = printed
             .lines()

@@ -230,7 +230,8 @@ fn examples(table: &Table) -> Vec<Example> {
     }
     for (node, row) in table.nodes().zip(table.rows()) {
         for (index, _) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
-            let (cell, survival) = (Cell { node, index }, answers.survival());
+            let cell = Cell { node, index };
+            let survival = answers.survival();
             let loss = survival.and_then(|it| it.example_of_loss(cell));
             for example in loss
                 .into_iter()
@@ -273,7 +274,8 @@ fn real_nodes_play_every_example() {
     let runs = sample_size(56, 200);
     let mut count = 0;
     for (seed, size) in (0..runs).zip(0..) {
-        let (nodes, entries) = (1 + size % 7, 2 + size % 5);
+        let nodes = 1 + size % 7;
+        let entries = 2 + size % 5;
         let generated = match seed % 2 {
             0 => Table::random(seed, nodes, entries),
             _ => Table::arbitrary(seed, nodes, entries),
@@ -326,7 +328,8 @@ fn a_repair_ends_where_the_logs_agree() {
             .iter()
             .zip(Repair::all(&asked, true))
         {
-            let (own, other) = (log(plain.leader()), log(plain.follower()));
+            let own = log(plain.leader());
+            let other = log(plain.follower());
             let shared = own.iter().zip(other).take_while(|(a, b)| a == b).count();
             let entry = |index: usize| (index as u64, own[..index].last().copied().unwrap_or(0));
             let refused: Vec<_> = (shared + 1..=own.len()).rev().map(entry).collect();
@@ -365,7 +368,8 @@ fn the_logs_of_a_correct_run_are_never_impossible() {
         for seed in 0..sample_size(2, 6) {
             let mut setup = Setup::of_system(system);
             setup.nodes = if u64::is_multiple_of(seed, 2) { 3 } else { 5 };
-            let (mut run, mut dice) = (Run::new(setup, seed).unwrap(), Dice::new(seed));
+            let mut run = Run::new(setup, seed).unwrap();
+            let mut dice = Dice::new(seed);
             let workload = Workload {
                 clients: 1,
                 ..Workload::default()

@@ -184,7 +184,8 @@ fn walk(seed: u64, size: usize) -> Vec<Table> {
             run.act(Action::Link { from, to, change }).unwrap();
         }
     }
-    let (mut dice, mut seen) = (Dice::new(seed), BTreeSet::new());
+    let mut dice = Dice::new(seed);
+    let mut seen = BTreeSet::new();
     let steps = (0..40 * size).map(|_| {
         let [node, to] = [(); 2].map(|()| nodes[usize::try_from(dice.roll(size as u64)).unwrap()]);
         let leads = |each: &NodeId| run.real_raft_node(*each).unwrap().next_index.is_some();
@@ -240,7 +241,8 @@ pub(super) fn blurred(whole: &Table, dice: &mut Dice) -> Table {
 
 #[test]
 fn what_real_nodes_reach_is_never_impossible() {
-    let (mut all, mut found) = (0, 0);
+    let mut all = 0;
+    let mut found = 0;
     for seed in sample(6, 0..300) {
         let mut dice = Dice::new(seed);
         for whole in walk(seed, [3, 5, 7][usize::try_from(seed % 3).unwrap()])

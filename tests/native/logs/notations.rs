@@ -67,14 +67,15 @@ const ROWS: &[&str] = &[
 /// A random table in one of the notations, and that table.
 fn printed(seed: u64) -> (String, Table) {
     let mut below = dice(seed);
-    let ([open, entry, between, close], row) =
-        (NOTATIONS[below(NOTATIONS.len())], ROWS[below(ROWS.len())]);
+    let [open, entry, between, close] = NOTATIONS[below(NOTATIONS.len())];
+    let row = ROWS[below(ROWS.len())];
     let first = if entry.contains("<I>") {
         [1, 1, 20][below(3)]
     } else {
         1
     };
-    let (mut text, mut rows) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut rows = Vec::new();
     for node in 0..2 + below(4) {
         // A repeated term tells the terms from the indexes.
         let mut log = vec![1 + below(2) as u64; if node == 0 { 2 } else { below(2) }];
@@ -141,7 +142,8 @@ fn random_tables_are_read_back_from_every_notation() {
 fn damaged_entries_give_a_table_or_a_message() {
     let signs: Vec<char> = "0 9 -?[](){}<>:;,|.\t\n#é'\"\\*x".chars().collect();
     for seed in 0..sample_size(600, 4_000) {
-        let (mut below, mut text) = (dice(seed + 1), Vec::from_iter(printed(seed).0.chars()));
+        let mut below = dice(seed + 1);
+        let mut text = Vec::from_iter(printed(seed).0.chars());
         for _ in 0..=below(4) {
             let from = below(text.len());
             text.splice(

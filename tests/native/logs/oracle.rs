@@ -163,7 +163,8 @@ fn a_table_is_possible_if_and_only_if_real_nodes_reach_it() {
         glassraft_sample::report("covers two terms and one entry, and not three and two");
         (2, 1)
     };
-    let (states, nodes) = (reached(terms, entries), all_nodes(terms, entries));
+    let states = reached(terms, entries);
+    let nodes = all_nodes(terms, entries);
     // A leader has voted for itself.
     let at = |row| {
         nodes

@@ -23,7 +23,8 @@ fn on_n1(index: u64) -> Cell {
 #[test]
 fn figure_8_puts_the_entry_on_a_majority_at_risk() {
     let found = report("124 12 12 1 13; n1 leads");
-    let (survivors, commit) = (found.survivors.unwrap(), found.commit.unwrap());
+    let survivors = found.survivors.unwrap();
+    let commit = found.commit.unwrap();
     assert_eq!((survivors.safe_prefix, survivors.is_open), (1, false));
     assert_eq!(
         survivors.uncertain,
@@ -80,7 +81,8 @@ fn a_repair_tells_whether_the_fast_back_up_or_a_snapshot_matters() {
 
 #[test]
 fn a_storyboard_and_its_lesson_tell_the_same() {
-    let (answered, cell) = (Answered::of(table("12 1 1; n1 is down")), on_n1(2));
+    let answered = Answered::of(table("12 1 1; n1 is down"));
+    let cell = on_n1(2);
     let asked = Asked::Survival(cell);
     let example = answered.example(asked).unwrap();
     let [brief, roomy] =

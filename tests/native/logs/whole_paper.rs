@@ -434,7 +434,8 @@ fn no_damaged_table_causes_a_panic() {
         let mut below = |count: usize| usize::try_from(dice.roll(count as u64)).unwrap();
         let mut text = texts[below(texts.len())].to_owned();
         for _ in 0..=below(3) {
-            let (other, at) = (texts[below(texts.len())], below(text.len()));
+            let other = texts[below(texts.len())];
+            let at = below(text.len());
             let pieces = [
                 "0",
                 "1",

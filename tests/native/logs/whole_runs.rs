@@ -61,7 +61,8 @@ impl Walk {
 
     /// Without `begins_changes`, leaders only complete the change that they find.
     fn step(&mut self, begins_changes: bool) {
-        let (real, all) = (self.nodes(), Vec::from_iter(self.start.nodes()));
+        let real = self.nodes();
+        let all = Vec::from_iter(self.start.nodes());
         let dice = &mut self.dice;
         let node = all[usize::try_from(dice.roll(all.len() as u64)).unwrap()];
         let some = Vec::from_iter(
@@ -196,7 +197,8 @@ fn reached(seed: u64, share: u64) -> Vec<Table> {
 #[test]
 fn what_real_nodes_reach_with_changes_and_snapshots_is_never_impossible() {
     for share in [0, 1, 4] {
-        let (mut all, mut found) = (0, 0);
+        let mut all = 0;
+        let mut found = 0;
         for seed in sample(6, 0..150) {
             for table in reached(seed, share) {
                 assert_eq!(
@@ -234,7 +236,8 @@ fn real_leaders_have_the_certain_entries_and_lack_the_doomed_ones() {
             let survival = answers.survival().unwrap();
             assert!(survival.is_exact(), "seed {seed}: {table}");
             for candidate in answers.candidates() {
-                let (mut walk, node) = (Walk::new(table.clone(), seed), candidate.node());
+                let mut walk = Walk::new(table.clone(), seed);
+                let node = candidate.node();
                 for to in table.nodes().filter(|&to| to != node) {
                     for (from, end) in [(node, to), (to, node)] {
                         walk.run

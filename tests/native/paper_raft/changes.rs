@@ -282,8 +282,10 @@ fn disturb(seed: u64) -> bool {
 
 /// Puts a run into words, as the app does. That must cope with logs and terms that no correct node can have.
 fn tell(run: &Run) {
-    let (mut narrator, mut frame) = (Narrator::default(), Frame::new(run.setup().nodes));
-    let (mut tracker, mut steps) = (RaftStepTracker::default(), 0);
+    let mut narrator = Narrator::default();
+    let mut frame = Frame::new(run.setup().nodes);
+    let mut tracker = RaftStepTracker::default();
+    let mut steps = 0;
     for (_, event) in run.trace().since(EventId(0)) {
         let before = frame.clone();
         frame.apply(event);

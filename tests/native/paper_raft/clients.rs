@@ -78,7 +78,8 @@ fn a_command_that_is_in_the_log_twice_is_executed_once() {
 fn a_client_in_the_minority_gives_up() {
     let mut lab = cluster();
     for to in [n(1), n(2)] {
-        let (from, change) = (n(3), LinkChange::Cut(true));
+        let from = n(3);
+        let change = LinkChange::Cut(true);
         lab.act(Action::Link { from, to, change });
     }
     let entry = lab.type_line(n(3), "put k 1");

@@ -56,10 +56,8 @@ fn nodes_that_start_from_the_table_of_a_run_are_as_in_that_run() {
         let again = start(taken.to_string().parse().expect(text));
         for node in taken.nodes() {
             let [before, after] = [console.run(), &again].map(|run| {
-                let (real, own) = (
-                    run.real_raft_node(node).unwrap(),
-                    run.frame().node(node).unwrap(),
-                );
+                let real = run.real_raft_node(node).unwrap();
+                let own = run.frame().node(node).unwrap();
                 let members = (!real.log.is_empty()).then(|| own.configuration.clone());
                 let matched = real.match_index.filter(|_| text.contains("matchIndex"));
                 (

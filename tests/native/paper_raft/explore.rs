@@ -280,7 +280,8 @@ fn goals_get_their_shortest_ways() {
         ),
     ] {
         let mut asked = question(table, "", goal);
-        (asked.bounds.terms, asked.bounds.entries) = (terms, 1);
+        asked.bounds.terms = terms;
+        asked.bounds.entries = 1;
         let outcome = answer(&asked);
         let played = outcome
             .way()
@@ -391,7 +392,8 @@ fn the_outcome_depends_on_neither_slices_nor_jobs() {
         ("count-old-votes", Budget::default(), None),
     ] {
         let mut asked = question("", changes, "");
-        (asked.bounds.terms, asked.bounds.entries) = (2, 1);
+        asked.bounds.terms = 2;
+        asked.bounds.entries = 1;
         let [one, other] = [(1, 1), (1_000_000, 7)].map(|(work, parts)| {
             let mut search = Search::new(&asked, budget).unwrap();
             let backwards = |jobs: &mut [Job<'_>]| jobs.iter_mut().rev().for_each(Job::run);

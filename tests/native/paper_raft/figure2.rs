@@ -165,7 +165,8 @@ impl Server {
     }
 
     fn message(&self, body: Body) -> Message {
-        let (term, round) = (self.state.current_term, self.round);
+        let term = self.state.current_term;
+        let round = self.round;
         Message { term, body, round }
     }
 

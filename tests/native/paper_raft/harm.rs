@@ -59,7 +59,8 @@ fn each_fact_beside_a_change_takes_effect() {
                 ("head start", "") => "1 - -".parse().unwrap(),
                 ("distant", "") => Script::of(change).unwrap().start().clone(),
                 ("distant", details) => {
-                    let (terms, entries) = (asked.bounds.terms, asked.bounds.entries);
+                    let terms = asked.bounds.terms;
+                    let entries = asked.bounds.entries;
                     let bounds = format!("{terms} terms and {entries} entries from ");
                     details.strip_prefix(&bounds).expect(fact).parse().unwrap()
                 }
@@ -90,7 +91,8 @@ fn each_script_does_its_harm_only_with_its_change() {
             && (matches!(harm, Harm::Safety(_)) || both.changed.observer().violations() == 0);
         let outputs = both.changed.steps().iter().map(|step| &*step.output);
         (!(is_named && is_safe && shows(&script, change, harm))).then(|| {
-            let (found, printed) = (violated(&both.changed), outputs.collect::<String>());
+            let found = violated(&both.changed);
+            let printed = outputs.collect::<String>();
             format!("{change} with seed {}: {found:?}\n{printed}", Script::SEED)
         })
     });
@@ -142,8 +144,10 @@ fn try_hardships(count: usize, verdicts: &[Harm]) {
 /// These changes seem to cost only time in a calm cluster, and the trials are hard enough to expose each of them.
 #[test]
 fn hardships_stop_changes_that_work_in_a_calm_cluster() {
-    let (all, behind) = (trials(), "11111111111111111111 - -");
-    let (deaf, hasty) = ("cut n1 n2 > n3", "clock n3 rate +200%");
+    let all = trials();
+    let behind = "11111111111111111111 - -";
+    let deaf = "cut n1 n2 > n3";
+    let hasty = "clock n3 rate +200%";
     let cases = [
         (
             RuleChange::NextIndexFromStart,
@@ -216,7 +220,8 @@ fn a_follower_commits_too_far_if_entries_come_one_at_a_time() {
         let read = |address: &str| TableStart::from_address(address).unwrap().unwrap();
         let start = read(&format!("{table}&{variants}"));
         assert_eq!(read(&start.to_fragment()), start);
-        let (mut run, mut observer) = (start.run().unwrap(), RunObserver::new());
+        let mut run = start.run().unwrap();
+        let mut observer = RunObserver::new();
         run.advance(1_000_000);
         observer.catch_up(run.trace()).unwrap();
         assert_eq!(
@@ -250,7 +255,8 @@ fn the_manual_lists_each_verdict() {
     let (_, tables) = page.split_once("### Verdicts").unwrap();
     let mut missing = Vec::new();
     for &change in RuleChange::ALL {
-        let (name, start) = (format!("`{change}`"), format!("| {} |", Harm::of(change)));
+        let name = format!("`{change}`");
+        let start = format!("| {} |", Harm::of(change));
         let rows = Vec::from_iter(tables.lines().filter(|line| line.contains(&name)));
         if rows.len() != 1 || !rows[0].starts_with(&start) {
             missing.push(format!("{start} {name}"));

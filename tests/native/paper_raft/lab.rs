@@ -51,7 +51,8 @@ pub(crate) fn logs(frame: &Frame) -> String {
 
 /// The property that the run has violated first.
 pub(crate) fn violated(run: &mut Run) -> Option<Promise> {
-    let (mut observer, now) = (RunObserver::new(), run.now());
+    let mut observer = RunObserver::new();
+    let now = run.now();
     observer.advance(run, now).expect("nothing is dropped");
     observer.first_violation().map(|(promise, _)| promise)
 }

@@ -26,7 +26,8 @@ pub(crate) fn random_run(seed: u64, dice: &mut Dice) -> Run {
 /// A fault, or an order that a correct node could have thought of by itself.
 pub(crate) fn random_action(dice: &mut Dice, run: &Run) -> Action {
     let frame = run.frame();
-    let (node, to) = (random_node(dice, frame), random_node(dice, frame));
+    let node = random_node(dice, frame);
+    let to = random_node(dice, frame);
     let leader = frame.leader().map_or(node, |leader| leader.node);
     match dice.roll(16) {
         0 => Action::Crash { node },
@@ -48,7 +49,8 @@ pub(crate) fn random_action(dice: &mut Dice, run: &Run) -> Action {
         }
         .at(leader),
         9 => {
-            let (is_on, is_usual) = (dice.roll(2) == 0, dice.roll(4) > 0);
+            let is_on = dice.roll(2) == 0;
+            let is_usual = dice.roll(4) > 0;
             let limit = dice.choose(&[None, Some(1), Some(3)]);
             let settings = [
                 Setting::NoOp(is_on),
@@ -130,7 +132,9 @@ fn the_nodes_follow_figure_2_from_tables() {
 /// Hand-made messages and lying disks break the assumptions of the raft crate, which must not get to panic about it.
 #[test]
 fn no_hand_made_message_panics_a_node() {
-    let (mut taken, mut refused, mut halts) = (0, 0, 0);
+    let mut taken = 0;
+    let mut refused = 0;
+    let mut halts = 0;
     for seed in 0..300 {
         let mut dice = Dice::new(seed);
         let mut run = random_run(seed, &mut dice);

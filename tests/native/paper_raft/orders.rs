@@ -127,7 +127,8 @@ fn append(lab: &mut Lab, leader: u8) {
 
 fn replicate(lab: &mut Lab, leader: u8, followers: &[u8], index: u64) {
     for to in followers.iter().copied().map(n) {
-        let (through, once) = (Some(index), false);
+        let through = Some(index);
+        let once = false;
         lab.act(Order::Replicate { to, through, once }.at(n(leader)));
     }
     lab.run_for(2 * SECOND);
@@ -285,7 +286,8 @@ fn nonsense_is_refused_with_a_reason() {
     ];
     for (run, node, line, reason) in cases {
         let words = std::iter::once("raftctl").chain(line.split(' '));
-        let (node, words) = (n(node), words.map(str::to_owned).collect());
+        let node = n(node);
+        let words = words.map(str::to_owned).collect();
         let checked = run.check(&Action::StartProgram { node, words });
         let error = checked.expect_err(line).to_string();
         assert!(error.contains(reason), "{line}: {error}");
@@ -323,7 +325,8 @@ fn an_idle_cluster_sends_only_heartbeats_and_takes_no_raft_step() {
     let mut lab = Lab::with_setup(setup(5), 1);
     lab.until("a leader", |frame| frame.followed_leader().is_some());
     lab.run_for(SECOND);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.crash(follower);
     lab.type_line(leader, "put k 1");
     lab.run_for(SECOND);

@@ -142,12 +142,14 @@ fn a_plain_search_reaches_the_same_states() {
 #[test]
 fn nodes_in_equal_states_react_alike() {
     let table: Table = "- - -".parse().unwrap();
-    let (orders, draws) = (renamings(3), shuffled(0..6_000_usize));
+    let orders = renamings(3);
+    let draws = shuffled(0..6_000_usize);
     for changes in sample(2, each_change())
         .into_iter()
         .chain([RuleChanges::default()])
     {
-        let (mut stepper, mut known) = (Stepper::new(&table, changes).unwrap(), BTreeMap::new());
+        let mut stepper = Stepper::new(&table, changes).unwrap();
+        let mut known = BTreeMap::new();
         for run in draws.chunks(60) {
             let mut nodes: Vec<_> = table.nodes().map(|node| stepper.start(node)).collect();
             let mut sent: Vec<Envelope> = Vec::new();

@@ -50,7 +50,8 @@ fn search(changes: &[RuleChange], bounds: Bounds) -> Search {
 
 /// The number of states, all of which must be safe. One must have a commit, because a cluster that does nothing proves nothing.
 fn safe_states(changes: &[RuleChange], bounds: Bounds) -> u64 {
-    let (mut all, mut has_commit) = (search(changes, bounds), false);
+    let mut all = search(changes, bounds);
+    let mut has_commit = false;
     let outcome = all.finish();
     assert_eq!(outcome.ending, Ending::Exhausted, "{changes:?}, {bounds}");
     all.visit(&mut |nodes| has_commit |= nodes.iter().any(|node| node.commit > 0));
@@ -105,9 +106,11 @@ fn fingerprint(changes: &[RuleChange], large: Bounds) -> u64 {
 /// large search too, as changes of timing do, may share its fingerprint.
 #[test]
 fn the_fingerprints_tell_the_changes_from_correct_raft() {
-    let (safe, usual) = (safe_changes(), fingerprint(&[], Searched::BOUNDS));
+    let safe = safe_changes();
+    let usual = fingerprint(&[], Searched::BOUNDS);
     for change in safe.iter() {
-        let (known, bounds) = (Searched::of(change).unwrap(), Searched::bounds(change));
+        let known = Searched::of(change).unwrap();
+        let bounds = Searched::bounds(change);
         let correct = if bounds == Searched::BOUNDS {
             usual
         } else {
@@ -153,7 +156,8 @@ fn the_numbers_of_states_are_those_of_a_search() {
         );
     }
     for change in safe.iter() {
-        let (known, fingerprint) = (Searched::of(change).unwrap(), small(change));
+        let known = Searched::of(change).unwrap();
+        let fingerprint = small(change);
         assert_eq!(known.fingerprint, fingerprint, "{change}\n{HEADING}");
         if is_full() {
             assert_eq!(known.states, large(change, fingerprint), "{change}");

@@ -116,7 +116,8 @@ fn rows_give_snapshots_match_indexes_and_candidates() {
 fn random_action(dice: &mut Dice, lab: &Lab) -> Action {
     let [number, other] = [(); 2].map(|()| u8::try_from(1 + dice.roll(3)).expect("it is small"));
     let shown = node(lab, number);
-    let (term, index) = (shown.term + dice.roll(2), dice.roll(shown.last_index() + 3));
+    let term = shown.term + dice.roll(2);
+    let index = dice.roll(shown.last_index() + 3);
     let log_term = shown
         .term_at(index)
         .filter(|_| dice.roll(3) > 0)
@@ -150,10 +151,8 @@ fn no_order_causes_a_panic_or_a_wrong_frame() {
     for seed in 0..300 {
         // A panic of the raft crate would not name the seed.
         println!("seed {seed}");
-        let (mut lab, mut dice) = (
-            cluster(3, "set no-op on; set fast-back-up on"),
-            Dice::new(seed),
-        );
+        let mut lab = cluster(3, "set no-op on; set fast-back-up on");
+        let mut dice = Dice::new(seed);
         // Two runs in three have changed rules, and half of those only such rules as sections 6 to 8 add.
         for change in RuleChange::ALL {
             let is_eligible = seed % 3 == 1 || seed % 3 == 2 && change.rule() > PaperRule::Reads;

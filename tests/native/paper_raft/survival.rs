@@ -27,10 +27,8 @@ fn point_of(played: &PlayedScript, index: u64, term: u64) -> Option<NoReturn> {
 
 /// Checks that entry 1 of term 1 is not certain to survive after some lines, but is after further ones.
 fn decided(table: &str, before: &str, deciding: &str) -> (PlayedScript, NoReturn) {
-    let (mut played, case) = (
-        start(table),
-        format!("{before} | {deciding}, seed {}", seed()),
-    );
+    let mut played = start(table);
+    let case = format!("{before} | {deciding}, seed {}", seed());
     played.play(before);
     assert_eq!(point_of(&played, 1, 1), None, "{case}");
     played.play(deciding);
@@ -62,7 +60,8 @@ fn a_write_is_certain_before_its_leader_knows() {
 /// In Figure 8, a majority has the entry, but only a later entry on that majority keeps the rival from winning.
 #[test]
 fn an_entry_of_an_earlier_term_needs_more_than_a_majority() {
-    let (table, copy) = ("1 - 2; n1 leads term 3", "replicate n1 > n2");
+    let table = "1 - 2; n1 leads term 3";
+    let copy = "replicate n1 > n2";
     assert!(
         !decided(table, copy, "propose n1; replicate n1 > n2")
             .1
@@ -75,10 +74,8 @@ fn an_entry_of_an_earlier_term_needs_more_than_a_majority() {
 /// A stale leader could still append a rival entry, and so could a candidate for whom a vote is in flight.
 #[test]
 fn a_leader_or_a_vote_of_a_later_term_keeps_it_open() {
-    let (table, copy) = (
-        "- - -; n1 leads term 1",
-        "kill n1; restart n1; stand n1 term 3 asks n2; replicate n1 > n2",
-    );
+    let table = "- - -; n1 leads term 1";
+    let copy = "kill n1; restart n1; stand n1 term 3 asks n2; replicate n1 > n2";
     decided(
         table,
         &format!("propose n1; stand n3 term 2 asks n2; {copy}"),
@@ -172,11 +169,9 @@ fn the_search_can_lose_an_entry_exactly_until_its_point() {
         let mut played = start("- - -");
         for draw in draws {
             let node = &played.run().frame().nodes[draw % 3];
-            let (name, peer, leads) = (
-                node.node,
-                1 + (draw + 1 + draw / 3 % 2) % 3,
-                node.role() == Some(Role::Leader),
-            );
+            let name = node.node;
+            let peer = 1 + (draw + 1 + draw / 3 % 2) % 3;
+            let leads = node.role() == Some(Role::Leader);
             let line = match draw / 6 % 4 {
                 0 | 1 if leads && node.last_index() < 2 => format!("propose {name}"),
                 _ if leads => format!("replicate {name} > n{peer}"),
@@ -213,7 +208,8 @@ fn the_search_can_lose_an_entry_exactly_until_its_point() {
                 RuleChanges::default(),
                 Goal::read(&goal).ok(),
             );
-            (question.bounds.entries, question.bounds.messages) = (2, 0);
+            question.bounds.entries = 2;
+            question.bounds.messages = 0;
             let outcome = Search::new(&question, Budget::default()).unwrap().finish();
             assert_eq!(
                 outcome.is_complete(),

@@ -236,7 +236,8 @@ struct Server {
 /// The server, the term and the time of each victory, worked out millisecond by millisecond from Figure 2. With a
 /// `minimum` election timeout, the servers disregard candidates as in §6.
 fn victories(mut servers: Vec<Server>, minimum: Option<u64>, until: u64) -> Vec<(usize, u64, u64)> {
-    let (count, majority) = (servers.len(), servers.len() / 2 + 1);
+    let count = servers.len();
+    let majority = servers.len() / 2 + 1;
     let mut post = BTreeMap::<(u64, usize), Vec<(usize, u64, Message)>>::new();
     let mut won = Vec::new();
     for now in 1..=until {
@@ -267,17 +268,22 @@ fn victories(mut servers: Vec<Server>, minimum: Option<u64>, until: u64) -> Vec<
                     if own.votes >= majority {
                         own.due = now + own.timeouts[0];
                     }
-                    (own.term, own.has_voted, own.votes) = (term, false, 0);
+                    own.term = term;
+                    own.has_voted = false;
+                    own.votes = 0;
                 }
                 let mut reply = Message::OtherReply;
                 match message {
                     _ if term < own.term => {}
                     Message::Ask if !own.has_voted => {
-                        (own.has_voted, own.due, reply) =
-                            (true, now + own.timeouts[0], Message::Grant);
+                        own.has_voted = true;
+                        own.due = now + own.timeouts[0];
+                        reply = Message::Grant;
                     }
                     Message::Beat => {
-                        (own.votes, own.leader, own.due) = (0, Some(from), now + own.timeouts[0]);
+                        own.votes = 0;
+                        own.leader = Some(from);
+                        own.due = now + own.timeouts[0];
                     }
                     Message::Grant if own.votes > 0 => {
                         own.votes += 1;
@@ -296,9 +302,12 @@ fn victories(mut servers: Vec<Server>, minimum: Option<u64>, until: u64) -> Vec<
                 own.due += 50;
                 sent.extend((0..count).map(|to| (to, own.term, Message::Beat)));
             } else if own.due == now {
-                (own.timeouts[0], own.leader) = (own.timeouts[1], None);
-                (own.term, own.has_voted, own.votes, own.due) =
-                    (own.term + 1, true, 1, now + own.timeouts[0]);
+                own.timeouts[0] = own.timeouts[1];
+                own.leader = None;
+                own.term = own.term + 1;
+                own.has_voted = true;
+                own.votes = 1;
+                own.due = now + own.timeouts[0];
                 sent.extend((0..count).map(|to| (to, own.term, Message::Ask)));
             }
             for (to, term, message) in sent {
@@ -319,8 +328,10 @@ fn real_nodes_agree_with_a_calculation() {
     let mut compared = 0;
     for seed in (0..120).chain(glassraft_sample::sample(10, 120..2_120)) {
         let mut dice = Dice::new(seed);
-        let (count, slowest) = (dice.choose(&[2, 3, 4, 5]), 10 + dice.roll(140));
-        let (mut servers, mut clauses) = (vec![Server::default(); count], Vec::new());
+        let count = dice.choose(&[2, 3, 4, 5]);
+        let slowest = 10 + dice.roll(140);
+        let mut servers = vec![Server::default(); count];
+        let mut clauses = Vec::new();
         for (from, own) in (1..).zip(&mut servers) {
             own.timeouts = vec![100 + dice.roll(200), 100 + dice.roll(200)];
             own.due = own.timeouts[0];
@@ -341,7 +352,8 @@ fn real_nodes_agree_with_a_calculation() {
         let mut minimum = None;
         if !is_plain && dice.roll(3) > 0 {
             // A further node has been removed, and n2 knows that only from its snapshot.
-            let (logs, gone) = ("11 ".repeat(count), count + 1);
+            let logs = "11 ".repeat(count);
+            let gone = count + 1;
             clauses.push(format!("logs {logs}11; entry 2 removes n{gone}; commit 2; n2 snapshot 2; n{gone} 900; delay 1"));
             minimum = servers.iter().flat_map(|own| own.timeouts.clone()).min();
             for own in &mut servers {

@@ -198,7 +198,9 @@ fn parts(seed: u64, names: &[&str]) -> Vec<String> {
         all.push(format!("{name} {}", 100 + dice.roll(200)));
         all.push(format!("{name} then {}", 100 + dice.roll(200)));
     }
-    let (one, two, three) = (names[0], names[1], names[2]);
+    let one = names[0];
+    let two = names[1];
+    let three = names[2];
     let extras = [
         format!("{one}-{two} {}", 1 + dice.roll(70)),
         format!("{two}>{one} cut"),

@@ -322,7 +322,8 @@ impl Lockstep {
     fn stand(&mut self, node: usize) {
         let server = &mut self.twins[node].server;
         assert!(server.may_stand(), "{}", self.what);
-        let (request, voters) = (server.on_election_timeout(), server.members().clone());
+        let request = server.on_election_timeout();
+        let voters = server.members().clone();
         for peer in (0..self.twins.len()).filter(|peer| *peer != node && voters.contains(*peer)) {
             self.twins[node].post(peer, request.clone());
         }
@@ -359,7 +360,8 @@ impl Lockstep {
             }
             _ => {}
         }
-        let (twin, to) = (&mut self.twins[packet.from.index()], packet.to.index());
+        let twin = &mut self.twins[packet.from.index()];
+        let to = packet.to.index();
         if matches!(packet.kind, MessageKind::Append | MessageKind::Snapshot) {
             assert_eq!(twin.server.role, figure2::Role::Leader, "{}", self.what);
             return twin.server.request_for(to, packet.entries.into());

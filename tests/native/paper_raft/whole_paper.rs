@@ -77,7 +77,8 @@ impl Disturbed {
 
     /// Anything that Raft has to tolerate. It may be impossible at this moment.
     fn next_action(&mut self) -> Action {
-        let (dice, frame) = (&mut self.dice, self.run.frame());
+        let dice = &mut self.dice;
+        let frame = self.run.frame();
         let node = random_node(dice, frame);
         let leader = frame.leader().map_or(node, |own| own.node);
         match dice.roll(36) {
@@ -252,7 +253,8 @@ impl Tally {
 
 /// The values that `get` has printed for the transcription's key.
 fn values_read(run: &Run) -> Vec<(EventId, &str)> {
-    let (mut readers, mut values) = (Vec::new(), Vec::new());
+    let mut readers = Vec::new();
+    let mut values = Vec::new();
     for (at, event) in run.trace().since(EventId(0)) {
         match &event.kind {
             EventKind::Program {
@@ -355,10 +357,8 @@ fn no_hand_made_snapshot_panics_a_node() {
             let action = cluster.next_action();
             let Disturbed { run, dice, .. } = &mut cluster;
             let _may_be_refused = run.act(action);
-            let (from, node) = (
-                random_node(dice, run.frame()),
-                random_node(dice, run.frame()),
-            );
+            let from = random_node(dice, run.frame());
+            let node = random_node(dice, run.frame());
             let request = match random_request(dice, &run.frame().nodes[node.index()]) {
                 Request::RequestVote {
                     term,

@@ -23,14 +23,13 @@ fn shared(one: &[u64], other: &[u64]) -> usize {
 /// Answers by the paper, from nothing but what the student sees.
 fn solve(question: &Question) -> Vec<Value> {
     let number = |name| field(question, name).parse::<u64>().unwrap();
-    let (rows, log) = (question.rows(), question.rows()[0].log());
+    let rows = question.rows();
+    let log = question.rows()[0].log();
     match question.kind() {
         Kind::RequestVote => {
-            let (term, own, vote) = (
-                number("term"),
-                number("currentTerm"),
-                field(question, "votedFor"),
-            );
+            let term = number("term");
+            let own = number("currentTerm");
+            let vote = field(question, "votedFor");
             let title = question.message().unwrap().title().to_string();
             let is_free = term > own || term == own && (vote == "none" || title.ends_with(&vote));
             let is_up_to_date = (number("lastLogTerm"), number("lastLogIndex")) >= rank(log);
@@ -84,8 +83,10 @@ fn solve(question: &Question) -> Vec<Value> {
 
 fn solve_append(question: &Question) -> Vec<Value> {
     let number = |name| field(question, name).parse::<u64>().unwrap();
-    let (mut log, mut commit) = (question.rows()[0].log().to_vec(), number("commitIndex"));
-    let (term, own) = (number("term"), number("currentTerm"));
+    let mut log = question.rows()[0].log().to_vec();
+    let mut commit = number("commitIndex");
+    let term = number("term");
+    let own = number("currentTerm");
     let mut index = usize::try_from(number("prevLogIndex")).unwrap();
     let is_success = term >= own && log.get(index - 1) == Some(&number("prevLogTerm"));
     if is_success {
@@ -110,7 +111,9 @@ fn solve_append(question: &Question) -> Vec<Value> {
 #[test]
 fn figure_2_gives_the_right_answer() {
     for question in of_all_kinds(sample_size(25, 100)) {
-        let (id, poll, right) = (question.id(), question.poll(), question.right());
+        let id = question.id();
+        let poll = question.poll();
+        let right = question.right();
         assert_eq!(Answer::new(solve(&question)), *right, "{id}");
         assert!(
             question.rows().iter().all(|it| it.log().len() <= MAX_LOG),
@@ -152,7 +155,8 @@ fn figure_2_gives_the_right_answer() {
 fn the_feedback_names_the_misconception() {
     let mut named = BTreeSet::new();
     for question in of_all_kinds(sample_size(30, 60)) {
-        let (id, mistakes) = (question.id(), question.mistakes());
+        let id = question.id();
+        let mistakes = question.mistakes();
         assert!(
             mistakes.len() > usize::from(question.message().is_some()),
             "{id}"
@@ -230,7 +234,8 @@ fn answers_are_read_as_people_type_them() {
 #[test]
 fn sheets_have_variants_that_fit_the_page() {
     let [short, long] = [6, 30].map(|count| Sheet::new(7, &[], count).unwrap());
-    let (first, second) = (long.variant(1), long.variant(2));
+    let first = long.variant(1);
+    let second = long.variant(2);
     assert_eq!(short.variant(1).questions(), &first.questions()[..6]);
     for (one, other) in first.questions().iter().zip(second.questions()) {
         assert!(one.kind() == other.kind() && one.id() != other.id());

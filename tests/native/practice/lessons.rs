@@ -17,7 +17,8 @@ fn size<'a>(texts: impl IntoIterator<Item = &'a Text>) -> usize {
 #[test]
 fn lessons_play_and_their_texts_fit() {
     for question in of_all_kinds(sample_size(10, 40)) {
-        let (seed, poll) = (question.id().seed(), question.poll());
+        let seed = question.id().seed();
+        let poll = question.poll();
         let form = [LessonForm::AskFirst, LessonForm::Watch][seed as usize % 2];
         let source = question.lesson(form, Wording::to_string);
         let place = format!("{}:\n{source}", question.id());

@@ -4,7 +4,8 @@ use glassraft_practice::{Answer, Kind, Question, QuestionId, Record, Topic};
 
 /// Answers a question, correctly or not.
 fn answer(record: &mut Record, id: QuestionId, is_right: bool) {
-    let (question, nothing) = (Question::of(id), Answer::new(Vec::new()));
+    let question = Question::of(id);
+    let nothing = Answer::new(Vec::new());
     let given = if is_right { question.right() } else { &nothing };
     record.note(&question, &question.judge(given));
 }

@@ -39,7 +39,8 @@ pub(super) fn membership(question: &Question) -> Vec<Value> {
 
 pub(super) fn snapshot(question: &Question) -> Vec<Value> {
     let number = |name| field(question, name).parse::<u64>().unwrap();
-    let (log, index) = (question.rows()[0].log(), number("lastIncludedIndex"));
+    let log = question.rows()[0].log();
+    let index = number("lastIncludedIndex");
     let own = *numbers(&question.prompt().to_string()).last().unwrap();
     let stored = log.get(usize::try_from(index).unwrap() - 1);
     let count = if number("term") < number("currentTerm") || index <= own {
@@ -54,7 +55,8 @@ pub(super) fn snapshot(question: &Question) -> Vec<Value> {
 
 /// Real nodes play the numbers.
 pub(super) fn timing(question: &Question) -> Vec<Value> {
-    let (mut timeouts, mut logs) = ("timeouts".to_owned(), "logs".to_owned());
+    let mut timeouts = "timeouts".to_owned();
+    let mut logs = "logs".to_owned();
     for row in question.rows() {
         timeouts += &format!(" {}", numbers(&row.facts()[0].to_string())[0]);
         logs += &format!(" {}", Value::Log(row.log().to_vec()));
@@ -66,7 +68,8 @@ pub(super) fn timing(question: &Question) -> Vec<Value> {
     let line = Vec::from_iter(links.chain([timeouts, logs])).join("; ");
     let outcome = Outcome::of(&line.parse().unwrap()).unwrap();
     assert_eq!(outcome.reigns.len(), 1, "{line}");
-    let (reign, label) = (&outcome.reigns[0], question.parts()[0].label().to_string());
+    let reign = &outcome.reigns[0];
+    let label = question.parts()[0].label().to_string();
     vec![
         Value::Flag(label.contains(&reign.node.to_string())),
         Value::Number(reign.from_us / 1_000),

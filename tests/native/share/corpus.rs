@@ -273,7 +273,9 @@ fn an_old_link_gives_the_trace_that_it_gave() {
         let links = corpus(folder, "link");
         for (name, file) in &links {
             let mut lines = file.lines();
-            let (link, recorded, wanted) = (lines.next(), lines.next(), lines.next());
+            let link = lines.next();
+            let recorded = lines.next();
+            let wanted = lines.next();
             assert_eq!(recorded, Some(&*format!("behaviour {behaviour}")), "{name}");
             let read = glassraft_share::read(link.expect("a link"));
             let recording = read.unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -331,7 +333,8 @@ fn equal_traces(folder: &str) -> usize {
     let mut equal = 0;
     for (name, file) in corpus(folder, "link") {
         let mut lines = file.lines();
-        let (link, wanted) = (lines.next().expect("a link"), lines.nth(1));
+        let link = lines.next().expect("a link");
+        let wanted = lines.nth(1);
         let session =
             glassraft_share::read_session(link).unwrap_or_else(|error| panic!("{name}: {error}"));
         let recording = session.branches.recording();

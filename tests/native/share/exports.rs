@@ -206,7 +206,8 @@ pub(crate) fn assert_arrows(run: &Run) -> Vec<Value> {
     let trace: Value = serde_json::from_str(&text).expect("the trace is JSON");
     let all = trace["traceEvents"].as_array().expect("a list");
     let mut open: BTreeMap<u64, i64> = BTreeMap::new();
-    let (mut begun, mut ended) = (BTreeMap::new(), BTreeMap::new());
+    let mut begun = BTreeMap::new();
+    let mut ended = BTreeMap::new();
     let mut slices = BTreeSet::new();
     for event in all {
         let track = event["tid"].as_u64().unwrap_or(0);
@@ -233,7 +234,8 @@ pub(crate) fn assert_arrows(run: &Run) -> Vec<Value> {
         );
     }
     assert!(open.len() == 3 && open.values().all(|depth| *depth == 0));
-    let (mut sent, mut delivered) = (BTreeSet::new(), BTreeSet::new());
+    let mut sent = BTreeSet::new();
+    let mut delivered = BTreeSet::new();
     for (id, event) in events(run) {
         match &event.kind {
             EventKind::Sent { .. } => drop(sent.insert(id.0)),

@@ -134,7 +134,8 @@ fn huge_links_are_refused() {
 fn an_action_cannot_ask_for_too_much() {
     let refused = |action: Action, wanted: &str| {
         let mut recording = recordings::any(&mut Random::new(1), 0);
-        let (step, at) = (1, 1);
+        let step = 1;
+        let at = 1;
         recording.actions.push(RecordedAction { step, at, action });
         let error = limits::check(&recording).expect_err(wanted).to_string();
         assert!(error.contains(wanted), "{error}\n{wanted}");

@@ -106,7 +106,8 @@ pub(crate) fn faults() -> Recording {
         LinkChange::Reorder(70_000),
         LinkChange::Bandwidth(100_000),
     ] {
-        let (from, to) = (n(1), n(3));
+        let from = n(1);
+        let to = n(3);
         lab.act(Action::Link { from, to, change });
     }
     lab.run_for(500_000);
@@ -145,7 +146,8 @@ fn message(lab: &mut Lab) -> EventId {
 /// Every action on processes, members and leaders.
 pub(crate) fn cluster() -> Recording {
     let mut lab = Lab::with_leader(3, 21);
-    let (mut leader, node) = (lab.leader(), lab.follower());
+    let mut leader = lab.leader();
+    let node = lab.follower();
     lab.act(Action::Pause { node });
     lab.run_for(300_000);
     lab.act(Action::Resume { node });

@@ -17,7 +17,8 @@ use super::exports::{assert_arrows, assert_clocks, events, exported};
 /// Watchers, a lease, a crash and a restart.
 fn streaming() -> Run {
     let mut lab = Lab::with_leader(3, 5);
-    let (leader, node) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let node = lab.follower();
     let request = watch("/shelf/4");
     let watcher = lab.act(Action::OpenStream { node, request });
     let refused = create_watch(WatchCreateRequest {

@@ -85,7 +85,9 @@ fn a_client_has_one_request_at_a_time() {
     assert_eq!(lab.run.recording().actions.len(), 1);
     let history = history(&lab);
     let mut values = Vec::new();
-    let (mut reads, mut stale, mut puts) = (0, 0, 0);
+    let mut reads = 0;
+    let mut stale = 0;
+    let mut puts = 0;
     for client in 1..=4 {
         let requests: Vec<_> = history
             .iter()

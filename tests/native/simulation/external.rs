@@ -261,7 +261,8 @@ fn the_reports_of_members_give_the_frame_of_their_cluster() {
             },
         )
     });
-    let (mut report, mut catalogs) = (ClusterReport::default(), Catalogs::default());
+    let mut report = ClusterReport::default();
+    let mut catalogs = Catalogs::default();
     (report.members, catalogs.members) = members.into_iter().unzip();
     let copy: Option<ClusterReport> = read_report(&report_text(&report));
     let frame = copy.expect("the text is valid").frame(&catalogs);

@@ -150,8 +150,8 @@ fn check(folder: &str, name: &str) {
 fn difference(expected: &str, output: &str) -> String {
     const CONTEXT_LINES: usize = 4;
     const SHOWN_LINES: usize = 12;
-    let (expected, output): (Vec<&str>, Vec<&str>) =
-        (expected.lines().collect(), output.lines().collect());
+    let expected: Vec<&str> = expected.lines().collect();
+    let output: Vec<&str> = output.lines().collect();
     let same = expected
         .iter()
         .zip(&output)

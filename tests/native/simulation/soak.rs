@@ -42,7 +42,8 @@ fn every_system_keeps_its_promises() {
     for system in systems::all() {
         let name = system.name();
         let reports = (0..runs).map(|seed| (seed, soak_system(seed, options(system))));
-        let (mut leaders, mut anomalies) = (0, 0);
+        let mut leaders = 0;
+        let mut anomalies = 0;
         for (seed, report) in reports {
             assert!(
                 report.broken.is_none(),
@@ -328,7 +329,7 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
         assert_eq!(advanced, Ok(()), "seed {seed}");
         for (promise, verdict) in observer.verdicts() {
             let is_excused = disks != Disks::Honest;
-            if let (Verdict::Violated { at, evidence, .. }, false) = (verdict, is_excused) {
+            if !is_excused && let Verdict::Violated { at, evidence, .. } = verdict {
                 let name = promise.name();
                 panic!(
                     "seed {seed}: {name} is violated at event {}: {evidence}",

@@ -47,7 +47,8 @@ fn a_put_reaches_every_node_with_the_same_revision() {
 fn a_leader_crash_loses_no_committed_write() {
     for seed in 0..20 {
         let mut lab = Lab::with_leader(5, seed);
-        let (first, term) = (lab.leader(), lab.run.frame().leader().unwrap().term);
+        let first = lab.leader();
+        let term = lab.run.frame().leader().unwrap().term;
         let id = lab.request(first, put("a", "1"));
         assert!(lab.outcome(id).is_ok());
         lab.crash(first);
@@ -217,7 +218,8 @@ fn a_request_to_a_stopped_node_succeeds_after_its_restart() {
 #[test]
 fn a_request_gets_its_result_after_thousands_of_newer_ones() {
     let mut lab = Lab::with_leader(3, 7);
-    let (leader, node) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let node = lab.follower();
     lab.crash(node);
     let oldest = lab.request(node, put("a", "1"));
     for _ in 0..2_000 {

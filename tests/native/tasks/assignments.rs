@@ -287,7 +287,8 @@ fn the_table_keeps_the_columns_and_the_dialect_of_the_platform() {
 #[test]
 fn the_newer_answer_counts_whichever_copy_is_loaded_last() {
     let older = solved(QUESTION, "student 1");
-    let (mut newer, variant) = (older.clone(), first_variant(&older));
+    let mut newer = older.clone();
+    let variant = first_variant(&older);
     newer.set_answer(
         variant,
         Some(&Answer::from(Value::Flag(older.answer(variant) == "no"))),
@@ -304,7 +305,8 @@ fn the_newer_answer_counts_whichever_copy_is_loaded_last() {
 fn an_older_copy_undoes_neither_an_answer_nor_a_correction() {
     let corrected = parsed(&QUESTION.replace("Why?", "How?"));
     let mut work = Work::new(&corrected, "student 1", 9).unwrap();
-    let (older, variant) = (solved(QUESTION, "student 1"), first_variant(&work));
+    let older = solved(QUESTION, "student 1");
+    let variant = first_variant(&work);
     work.set_explanation(variant, "Like this.", 9);
     work.merge(&older);
     assert_eq!(

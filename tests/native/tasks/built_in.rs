@@ -17,7 +17,8 @@ fn each_task_is_solved_by_its_solution_and_by_its_link() {
     for name in built_in_tasks().map(|task| task.name) {
         let checked = task(name).check();
         let played = checked.unwrap_or_else(|error| panic!("{name}: {error}"));
-        let (recording, judge) = (played.run.recording(), &played.judge);
+        let recording = played.run.recording();
+        let judge = &played.judge;
         println!("{name}, seed {}", recording.seed);
         let solved = judge.solved().expect("the check has passed");
         let texts: Vec<&str> = judge.deeds().iter().map(|deed| &*deed.text).collect();

@@ -39,7 +39,8 @@ fn task_of(heading: &str) -> Task {
 fn each_task_can_be_solved_in_several_ways() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("native/tasks/other_ways.txt");
     let text = fs::read_to_string(path).expect("the file exists");
-    let (mut ways, mut surprises) = (BTreeMap::new(), Vec::new());
+    let mut ways = BTreeMap::new();
+    let mut surprises = Vec::new();
     let played_tasks = glassraft_sample::sample(8, built_in_tasks().map(|known| known.name));
     for section in text.split("\n[").skip(1) {
         let (name, rows) = section.split_once(']').expect("the heading is closed");
@@ -76,10 +77,8 @@ fn a_task_names_the_keys_that_its_goals_require() {
         for goal in goals.split("\n## ") {
             for words in Vec::from_iter(goal.split_whitespace()).windows(4) {
                 if let ["value" | "logged", key, "=", value] = words {
-                    let (is_prepared, named) = (
-                        start.contains(&format!("{key} {value}")),
-                        format!("`{key}`"),
-                    );
+                    let is_prepared = start.contains(&format!("{key} {value}"));
+                    let named = format!("`{key}`");
                     assert!(
                         is_prepared || start.contains(&named) || goal.contains(&named),
                         "{}: {key}",

@@ -185,7 +185,8 @@ fn two_students() -> Results {
 
 #[test]
 fn a_maximum_that_differs_or_is_unknown_gets_a_warning_until_the_marks_are_scaled() {
-    let (results, scaled) = (two_students(), "out of 100 instead of 2.5.");
+    let results = two_students();
+    let scaled = "out of 100 instead of 2.5.";
     let policy = Policy {
         out_of: Some(10_000),
         zero_missing: false,

@@ -141,7 +141,8 @@ fn a_link_with_an_easier_task_is_not_solved() {
 #[test]
 fn the_teachers_file_judges_links_without_its_solution_or_with_other_prose() {
     let text = super::text_with_goal("crashes >= 1");
-    let (own, played) = (TaskSource::Text(text.clone()), Task::parse(&text).unwrap());
+    let own = TaskSource::Text(text.clone());
+    let played = Task::parse(&text).unwrap();
     let (linked, _) = TaskSource::from_fragment(&own.to_fragment().unwrap())
         .unwrap()
         .unwrap();

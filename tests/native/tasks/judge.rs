@@ -17,7 +17,8 @@ fn the_result_does_not_depend_on_how_the_calls_are_cut() {
         "redis-loses-a-write",
     ] {
         let played = task(name).check().expect("the solution solves the task");
-        let (recording, end) = (played.run.recording(), played.run.now());
+        let recording = played.run.recording();
+        let end = played.run.now();
         let mut at_once = Judge::new(Rc::clone(played.judge.task()));
         let mut in_frames = at_once.clone();
         at_once.observe(&played.run);

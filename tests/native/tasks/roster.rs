@@ -215,7 +215,8 @@ fn every_student_of_a_table_appears_with_the_name_as_typed() {
 fn every_student_of_a_list_appears_with_the_name_as_typed() {
     for seed in sample(60, 0..600) {
         let mut dice = Dice(seed);
-        let (class, mut text) = (dice.class(), String::new());
+        let class = dice.class();
+        let mut text = String::new();
         for (name, links) in &class {
             text += name;
             for fragment in links {

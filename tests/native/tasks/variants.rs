@@ -50,7 +50,8 @@ fn each_variant_is_solved_by_its_solution_and_has_its_own_seed() {
 /// A friend's lines are typed with their prompts, and again without them. The shares are printed for the manual.
 #[test]
 fn the_lines_of_a_friend_rarely_solve_a_variant() {
-    let (mut pairs, mut copied) = (0, 0);
+    let mut pairs = 0;
+    let mut copied = 0;
     // A share that holds for all pairs need not hold for each sample of them, so the short run always takes the first.
     let last = if glassraft_sample::is_full() {
         60

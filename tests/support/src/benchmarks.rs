@@ -126,7 +126,8 @@ fn links() -> String {
             })
             .collect();
         lengths.sort_unstable();
-        let (middle, longest) = (lengths[lengths.len() / 2], lengths[lengths.len() - 1]);
+        let middle = lengths[lengths.len() / 2];
+        let longest = lengths[lengths.len() - 1];
         write!(text, "\n{actions:>7} actions {middle:>6} {longest:>6}")
             .expect("writing to a string cannot fail");
     }

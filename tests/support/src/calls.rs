@@ -92,7 +92,8 @@ fn any_request_json(random: &mut Random, number: u8) -> String {
             }
         }),
         30 => {
-            let (action, alarm) = (random.below(4), random.below(3));
+            let action = random.below(4);
+            let alarm = random.below(3);
             format!("{{\"action\":{action},\"memberID\":{id},\"alarm\":{alarm}}}")
         }
         34 => format!("{{\"revision\":{id}}}"),

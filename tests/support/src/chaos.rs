@@ -310,11 +310,12 @@ fn random_options(bits: u64) -> NodeOptions {
 pub fn random_fault(dice: u64, frame: &Frame) -> Action {
     let mut dice = Dice(dice);
     let nodes = frame.nodes.len() as u64;
-    let mut node = || {
+    let mut any_node = || {
         let number = u8::try_from(dice.roll(nodes) + 1).expect("at most 15 nodes");
         NodeId::new(number).expect("numbers begin with 1")
     };
-    let (node, to) = (node(), node());
+    let node = any_node();
+    let to = any_node();
     match dice.roll(20) {
         0 => Action::Pause { node },
         1..=3 => Action::Resume { node },

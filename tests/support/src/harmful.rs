@@ -61,7 +61,8 @@ pub fn stays_stuck(mut played: PlayedScript) -> bool {
 /// and a write must take at least a fifth longer to cost time.
 #[must_use]
 pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
-    let (none, only) = (RuleChanges::default(), RuleChanges::from_iter([change]));
+    let none = RuleChanges::default();
+    let only = RuleChanges::from_iter([change]);
     let holds = |changes, condition: &dyn Fn(&PlayedScript) -> bool| {
         let played = script.play(changes, Script::SEED);
         played.is_ok_and(|it| condition(&it))
@@ -90,7 +91,8 @@ pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
 /// The script without one of its nodes or one of its steps, if that still shows the harm.
 #[must_use]
 pub fn smaller(script: &Script, change: RuleChange, harm: Harm) -> Option<Script> {
-    let (start, steps) = (script.start(), script.steps());
+    let start = script.start();
+    let steps = script.steps();
     let without_step = (0..steps.len()).map(|gone| {
         let others = [&steps[..gone], &steps[gone + 1..]].concat();
         Script::new(start.clone(), others)

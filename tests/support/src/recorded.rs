@@ -148,7 +148,8 @@ impl Call {
             let value: Value = serde_json::from_str(text).ok()?;
             Some(value.pointer(pointer)?.as_str()?.to_owned())
         };
-        let (recorded, here) = (id(&self.responses[0])?, id(response)?);
+        let recorded = id(&self.responses[0])?;
+        let here = id(response)?;
         (recorded != here && recorded.len() > 10).then_some((recorded, here))
     }
 }
@@ -202,7 +203,8 @@ fn restore_body(name: &str, recorded: &str) -> String {
         puts.join(", ")
     };
     let value = |key: &str, bytes: usize| {
-        let (key, value) = (STANDARD.encode(key), STANDARD.encode("x".repeat(bytes)));
+        let key = STANDARD.encode(key);
+        let value = STANDARD.encode("x".repeat(bytes));
         format!("{{\"key\": \"{key}\", \"value\": \"{value}\"}}")
     };
     let body = match name {
@@ -214,7 +216,8 @@ fn restore_body(name: &str, recorded: &str) -> String {
             format!("{{\"success\": [{}]}}", list.join(", "))
         }
         "txn-nested-too-many" => {
-            let (inner, outer) = (puts(0..127), put("m/out"));
+            let inner = puts(0..127);
+            let outer = put("m/out");
             format!("{{\"success\": [{{\"request_txn\": {{\"success\": [{inner}]}}}}, {outer}]}}")
         }
         _ => value(&name.replace("quota-put-", "q"), 9_000),

@@ -101,7 +101,8 @@ impl Random {
 /// can fail.
 #[must_use]
 pub fn any(random: &mut Random, actions: usize) -> Recording {
-    let (mut step, mut at) = (0, 0);
+    let mut step = 0;
+    let mut at = 0;
     let setup = any_setup(random);
     let seed = random.magnitude(64);
     let actions = (0..actions).map(|_| {
@@ -417,7 +418,8 @@ pub fn any_request_about_members(random: &mut Random) -> Request {
 
 /// A random request about keys.
 pub fn any_request(random: &mut Random) -> Request {
-    let (key, second) = (random.bytes().into(), random.bytes().into());
+    let key = random.bytes().into();
+    let second = random.bytes().into();
     let plain = random.chance(50);
     let mut number = || {
         if plain || random.chance(60) {

@@ -154,8 +154,9 @@ pub fn replay(
         let expected: Vec<String> = printed.iter().map(|line| mask(line)).collect();
         let got: Vec<String> = output.iter().map(|line| mask(line)).collect();
         if got != expected {
-            let (command, printed, output) =
-                (lines.join("\n"), printed.join("\n"), output.join("\n"));
+            let command = lines.join("\n");
+            let printed = printed.join("\n");
+            let output = output.join("\n");
             differences.push(format!("$ {command}\n{printed}\n-- got --\n{output}"));
         }
     }

@@ -19,7 +19,8 @@ pub(crate) fn add(html: &str, base: &str, folder: &Path) -> Result<String> {
 }
 
 fn attributes(language: &Language, base: &str, folder: &Path) -> Result<String> {
-    let (tag, words) = (&language.tag, language.plain_messages("shared"));
+    let tag = &language.tag;
+    let words = language.plain_messages("shared");
     let word = |id| {
         let text = words.get(id)?;
         Some(text.replace('&', "&amp;").replace('"', "&quot;"))

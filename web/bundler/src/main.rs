@@ -57,7 +57,8 @@ fn main() -> Result<()> {
 /// The hook of `Trunk.toml`.
 fn after_trunk() -> Result<()> {
     let staging = env::var("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR")?;
-    let (folder, base) = (Path::new(&staging), env::var("TRUNK_PUBLIC_URL")?);
+    let folder = Path::new(&staging);
+    let base = env::var("TRUNK_PUBLIC_URL")?;
     let page = folder.join("index.html");
     let html = languages::add(&fs::read_to_string(&page)?, &base, folder)?;
     let is_published = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");

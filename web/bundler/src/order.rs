@@ -26,7 +26,8 @@ struct Order {
 
 impl Order {
     fn of(module: &[u8]) -> Result<Self> {
-        let (mut imported, mut bodies) = (0, Vec::new());
+        let mut imported = 0;
+        let mut bodies = Vec::new();
         for payload in Parser::new(0).parse_all(module) {
             match payload? {
                 Payload::ImportSection(section) => {
@@ -97,7 +98,8 @@ mod tests {
     /// Builds a module with one import. Each function has a type and calls another function.
     fn module(functions: &[(u32, u32)], exported: u32) -> Vec<u8> {
         let mut types = TypeSection::new();
-        let (mut signatures, mut code) = (FunctionSection::new(), CodeSection::new());
+        let mut signatures = FunctionSection::new();
+        let mut code = CodeSection::new();
         for &(signature, callee) in functions {
             types.ty().function([], []);
             signatures.function(signature);

@@ -18,7 +18,8 @@ pub(crate) fn add(html: &str, styles: &str, base: &str, folder: &Path) -> Result
 
 /// Leaves out comments, indentation and empty lines, which are a fifth of the compressed file.
 fn compact(styles: &str) -> String {
-    let (mut kept, mut rest) = (String::new(), styles);
+    let mut kept = String::new();
+    let mut rest = styles;
     while let Some(start) = rest.find(['/', '"', '\'']) {
         kept.push_str(&rest[..start]);
         rest = &rest[start..];
@@ -40,7 +41,8 @@ fn compact(styles: &str) -> String {
 
 /// The length of the slash or the string with which a text begins.
 fn token_length(text: &str) -> usize {
-    let (bytes, mut length) = (text.as_bytes(), 1);
+    let bytes = text.as_bytes();
+    let mut length = 1;
     while bytes[0] != b'/' && length < bytes.len() {
         match bytes[length] {
             b'\\' => length += 2,

@@ -19,7 +19,8 @@ pub fn launch(app: &App, port: Option<u16>, opens_browser: bool, tell: fn(&str))
     let needs_build = !app.is_current();
     let progress = Arc::new(Progress::default());
     let server = {
-        let (progress, folder) = (Arc::clone(&progress), Folder::new(app.folder()));
+        let progress = Arc::clone(&progress);
+        let folder = Folder::new(app.folder());
         Server::start(listener, move |request| {
             waiting_page::answer(request, &progress).unwrap_or_else(|| folder.answer(request))
         })?

@@ -67,7 +67,8 @@ Builds the app, serves it on this machine and opens it in your browser.
 }
 
 fn parse_arguments(mut parser: Parser) -> Result<Arguments> {
-    let (mut port, mut opens_browser) = (None, true);
+    let mut port = None;
+    let mut opens_browser = true;
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Short('h') | Arg::Long("help") => return Ok(Arguments::Help),

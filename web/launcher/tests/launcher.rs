@@ -120,7 +120,9 @@ impl Running {
     fn send(&self, whole: &str) -> (String, Vec<u8>) {
         let mut stream = TcpStream::connect(&self.1).unwrap();
         stream.write_all(whole.as_bytes()).unwrap();
-        let (mut reader, mut head, mut body) = (BufReader::new(stream), String::new(), Vec::new());
+        let mut reader = BufReader::new(stream);
+        let mut head = String::new();
+        let mut body = Vec::new();
         while reader.read_line(&mut head).unwrap() > 2 {}
         reader.read_to_end(&mut body).unwrap();
         (head, body)

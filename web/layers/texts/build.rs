@@ -203,7 +203,9 @@ fn structure(id: &str, text: &Text, file: &str, has_voice: bool) -> String {
         fields.push(format!("pub {field}: Argument"));
         given.push(format!("({argument:?}, self.{field})"));
     }
-    let (name, fields, given) = (camel_case(id), fields.join(", "), given.join(", "));
+    let name = camel_case(id);
+    let fields = fields.join(", ");
+    let given = given.join(", ");
     let voice = if has_voice {
         "let voice = self.voice; "
     } else {

@@ -88,7 +88,8 @@ fn Page() -> Html {
     let set_dialog = use_callback(dialog.setter(), |opened, set| set.set(opened));
     let on_close = use_callback(dialog.setter(), |(), set| set.set(None));
     {
-        let (store, on_dialog) = (store.clone(), on_dialog.clone());
+        let store = store.clone();
+        let on_dialog = on_dialog.clone();
         use_effect_with((), move |()| {
             let listeners = [
                 listen_to_keys(store, on_dialog),

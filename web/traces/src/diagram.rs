@@ -15,7 +15,8 @@ pub(crate) fn diagram(
     line: u32,
     room: usize,
 ) -> (Vec<Column>, Vec<Arrow>) {
-    let ((before, after), others) = (steps.around(line), room.saturating_sub(1));
+    let (before, after) = steps.around(line);
+    let others = room.saturating_sub(1);
     let earlier = before.len().min(others - after.len().min(others / 3));
     let lines = before[before.len() - earlier..]
         .iter()
@@ -43,7 +44,8 @@ fn columns(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Column> {
     let changes = events.iter().zip(lane_states.windows(2));
     changes
         .map(|(event, pair)| {
-            let (old, new) = (pair[0][event.node].term, pair[1][event.node].term);
+            let old = pair[0][event.node].term;
+            let new = pair[1][event.node].term;
             let entered = new
                 .filter(|_| new != old)
                 .and_then(|term| u64::try_from(term).ok());
@@ -91,7 +93,8 @@ fn arrows(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Arrow> {
     let calls: BTreeSet<usize> = events.iter().copied().filter_map(call_of).collect();
     let mut all = Vec::new();
     for position in calls {
-        let (call, fate) = (&test.calls[position], steps.fates[position]);
+        let call = &test.calls[position];
+        let fate = steps.fates[position];
         let previous = match call.request {
             Request::Append { previous, .. } => previous.map(|entry| entry.index),
             _ => None,

@@ -12,7 +12,8 @@ const UNKNOWN: &str = "?";
 
 /// The indexes and the rows of a table with at most so many columns.
 pub(crate) fn logs(test: &Test, line: u32, room: usize) -> (Vec<Option<Index>>, Vec<Row>) {
-    let (nodes, event) = (test.moment(line), event_at(test, line));
+    let nodes = test.moment(line);
+    let event = event_at(test, line);
     let (previous, named) = event.map_or((None, None), |it| entries_of(test, it));
     let applied = event.and_then(|it| match it.what {
         What::Apply { index, .. } | What::Snapshot { index } => Some(index),
@@ -92,7 +93,8 @@ fn chosen(wanted: &[Index], last: Index, room: usize) -> Vec<Option<Index>> {
 
 /// One column for each stretch between the kept indexes. A stretch of one index needs no folding.
 fn folded(kept: &BTreeSet<Index>, last: Index) -> Vec<Option<Index>> {
-    let (mut columns, mut next) = (Vec::new(), 1);
+    let mut columns = Vec::new();
+    let mut next = 1;
     for index in kept.iter().copied().chain([last + 1]) {
         if index > next {
             columns.push((index == next + 1).then_some(next));

@@ -92,7 +92,8 @@ impl Viewer {
             verdict,
             steps,
         } = &self.tests[place];
-        let (event, (before, after)) = (event_at(test, line), steps.around(line));
+        let event = event_at(test, line);
+        let (before, after) = steps.around(line);
         let (indexes, rows) = logs(test, line, logs_room.clamp(MIN_COLUMNS, MAX_COLUMNS));
         let (columns, arrows) = diagram(
             test,

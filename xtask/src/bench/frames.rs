@@ -150,7 +150,8 @@ fn frames(spans: &[Span]) -> Vec<Frame> {
         }
     }
     let sum = |names: &[&str], from: f64, to: f64| {
-        let (mut end, mut total) = (0.0, 0.0);
+        let mut end = 0.0;
+        let mut total = 0.0;
         for span in here.iter().filter(|span| (from..to).contains(&span.start)) {
             if names.contains(&span.name.as_str()) && span.start >= end {
                 end = span.start + span.length;

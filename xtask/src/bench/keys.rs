@@ -47,10 +47,8 @@ pub(super) fn measure(tools: &Tools, url: Option<&str>) -> Result<()> {
     if url.is_none() {
         page::build_if_stale(Purpose::Publish)?;
     }
-    let (few, many) = (
-        costs(tools, url, 20)?,
-        costs(tools, url, TRANSACTIONS * PUTS_IN_TRANSACTION)?,
-    );
+    let few = costs(tools, url, 20)?;
+    let many = costs(tools, url, TRANSACTIONS * PUTS_IN_TRANSACTION)?;
     for (place, (name, _)) in STATES.iter().enumerate() {
         println!(
             "  {:>6.2} times the cost of 20 keys, {name}",

@@ -32,7 +32,9 @@ pub(super) fn measure(tools: &Tools) -> Result<()> {
     for (index, what) in ["first picture", "running cluster"].iter().enumerate() {
         let mut times: Vec<f64> = visits.iter().map(|both| both[index]).collect();
         times.sort_by(f64::total_cmp);
-        let (least, median, most) = (times[0], times[VISITS / 2], times[VISITS - 1]);
+        let least = times[0];
+        let median = times[VISITS / 2];
+        let most = times[VISITS - 1];
         println!("  {what}: {median:.0} ms (median; {least:.0} to {most:.0})");
     }
     Ok(())

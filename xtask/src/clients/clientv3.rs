@@ -98,7 +98,8 @@ pub(super) fn test() -> Result<()> {
     run(NAME, &mut go)?;
     let log = fs::read_to_string(folder()?.join(format!("{NAME}.log")))?;
     let count = |result| log.lines().filter(|line| line.starts_with(result)).count();
-    let (passed, skipped) = (count("--- PASS"), count("--- SKIP"));
+    let passed = count("--- PASS");
+    let skipped = count("--- SKIP");
     say(format_args!(
         "{NAME}: {passed} passed, {skipped} skipped ({})",
         time.read()

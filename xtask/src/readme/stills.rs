@@ -106,7 +106,8 @@ fn reduce_colours(screenshot: &Path, file: &Path) -> Result<()> {
 /// The page that has a picture's name, or the section in which one of the other systems shows it.
 fn guide(name: &str) -> Option<String> {
     let read = |page: &str| fs::read_to_string(crate::root().join(format!("docs/{page}.md"))).ok();
-    let (systems, picture) = (read("other-systems")?, format!("(pictures/{name}.png)"));
+    let systems = read("other-systems")?;
+    let picture = format!("(pictures/{name}.png)");
     let section = systems.split("\n## ").find(|it| it.contains(&picture));
     section.map(str::to_owned).or_else(|| read(name))
 }

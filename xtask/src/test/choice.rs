@@ -14,9 +14,11 @@ pub(super) struct Choice {
 impl Choice {
     pub(super) fn parse(mut args: Parser) -> Result<Self> {
         let all = || BASIC.iter().chain(&FURTHER);
-        let (mut is_full, mut seed) = (glassraft_sample::is_full(), None);
+        let mut is_full = glassraft_sample::is_full();
+        let mut seed = None;
         let mut follows_cargo_test = false;
-        let (mut wanted, mut grouped) = (Vec::new(), Vec::new());
+        let mut wanted = Vec::new();
+        let mut grouped = Vec::new();
         // lexopt hides the `--` between steps and names, so read the raw arguments.
         let mut raw = args.raw_args()?;
         while let Some(word) = raw.next_if(|word| word != "--") {

@@ -84,8 +84,10 @@ pub(super) fn judge_appends(calls: &[Call]) -> Option<Linearizability> {
         value: search.values.empty(),
         ..State::default()
     };
-    let (mut visited, mut path) = (BTreeSet::new(), Vec::new());
-    let (mut assumed, mut furthest) = (None::<usize>, 0);
+    let mut visited = BTreeSet::new();
+    let mut path = Vec::new();
+    let mut assumed = None::<usize>;
+    let mut furthest = 0;
     loop {
         search.place_reads(&mut state);
         let Some(&(deadline, _)) = state.open.first() else {
@@ -130,7 +132,9 @@ impl Search {
         };
         let mut numbers = BTreeMap::new();
         for call in calls {
-            let (start, place, is_append) = (call.start, search.certain.len(), call.is_append());
+            let start = call.start;
+            let place = search.certain.len();
+            let is_append = call.is_append();
             if let (Some(value), Some(end)) = (call.seen(), call.end) {
                 let access = Access::Read(search.values.number(&value));
                 search.certain.push(Certain { start, end, access });
@@ -185,7 +189,8 @@ impl Search {
 
     /// The values of which the next read returns one, and the time by which it does.
     fn next_reads(&self, state: &State) -> (BTreeSet<usize>, u64) {
-        let (mut values, mut until) = (BTreeSet::new(), u64::MAX);
+        let mut values = BTreeSet::new();
+        let mut until = u64::MAX;
         let open = state.open.iter().map(|(_, place)| place);
         for place in open.chain(self.reads.range(state.next..)) {
             let call = &self.certain[*place];
@@ -245,7 +250,8 @@ impl Search {
                 Access::Read(_) => None,
             });
         let started = uncertain.iter().filter(|(_, start)| **start < deadline);
-        let (mut moves, mut tried) = (Vec::new(), BTreeSet::new());
+        let mut moves = Vec::new();
+        let mut tried = BTreeSet::new();
         for (write, open) in certain.chain(started.map(|(write, _)| (*write, None))) {
             // Among equal writes, the one that ends first can stand in for the others.
             if !tried.insert(write) {

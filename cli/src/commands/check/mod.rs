@@ -103,7 +103,8 @@ pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         "FILE is missing; use `-' to read standard input"
     );
     let mut output = Output::new();
-    let (mut worst, mut results) = (Strict::Passed, Vec::new());
+    let mut worst = Strict::Passed;
+    let mut results = Vec::new();
     for file in files {
         let (name, text) = input::read_text(&file, MAX_HISTORY_BYTES)?;
         let judged = judge(&text, format).map_err(|error| shortened(&error));
@@ -129,7 +130,8 @@ pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 
 /// The format of the input, and whether the output is JSON. `--format` can name either.
 fn read_formats(matches: &ArgMatches) -> (Option<Format>, bool) {
-    let (mut input, mut is_json) = (None, false);
+    let mut input = None;
+    let mut is_json = false;
     for typed in values::<&str>(matches, "format") {
         match FORMATS.iter().find(|(name, ..)| *name == typed) {
             Some((_, format, _)) => input = Some(*format),

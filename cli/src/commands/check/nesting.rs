@@ -27,7 +27,9 @@ pub(super) fn read_value(text: &str) -> anyhow::Result<Result<(Edn<'_>, &str), E
 
 /// Whether the first collection of a text nests too many brackets. Those in strings, characters and comments do not count.
 fn opens_too_many_brackets(text: &str) -> bool {
-    let (mut bytes, mut depth, mut is_in_string) = (text.bytes(), 0, false);
+    let mut bytes = text.bytes();
+    let mut depth = 0;
+    let mut is_in_string = false;
     while let Some(byte) = bytes.next() {
         match byte {
             b'\\' => _ = bytes.next(),

@@ -64,7 +64,8 @@ pub(crate) fn command() -> Command {
 /// # Errors
 /// The trace cannot be read, or a field is not recognised.
 pub(crate) fn diagnose(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
-    let (fields, mut names) = (values::<String>(matches, "field"), FieldNames::default());
+    let fields = values::<String>(matches, "field");
+    let mut names = FieldNames::default();
     for field in &fields {
         names
             .add(field)
@@ -79,10 +80,12 @@ pub(crate) fn diagnose(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         paths.push("-".into());
     }
     let is_json = wants_json(matches);
-    let (mut cases, mut shown) = (Cases::default(), None);
+    let mut cases = Cases::default();
+    let mut shown = None;
     for (file, path) in paths.iter().enumerate() {
         let input = Input::open(Path::new(path))?;
-        let (name, mut text) = (input.name.clone(), matches.get_flag("open").then(Vec::new));
+        let name = input.name.clone();
+        let mut text = matches.get_flag("open").then(Vec::new);
         let mut trace = read(input, names.clone(), text.as_mut()).with_context(|| name.clone())?;
         for test in &mut trace.tests {
             test.is_said_to_have_failed = matches.get_flag("failed");
@@ -146,7 +149,8 @@ fn read(
     } else {
         input.reader
     };
-    let (mut reader, mut buffer) = (Reader::new(names), vec![0; 1 << 16]);
+    let mut reader = Reader::new(names);
+    let mut buffer = vec![0; 1 << 16];
     loop {
         let piece = match source.read(&mut buffer) {
             Ok(0) => return Ok(reader.finish()?),

@@ -34,7 +34,8 @@ fn verb(outcome: Outcome) -> &'static str {
 }
 
 fn outcomes(cases: &Cases) -> String {
-    let (total, mut parts) = (cases.tests.len(), Vec::new());
+    let total = cases.tests.len();
+    let mut parts = Vec::new();
     for outcome in [
         Outcome::Failed,
         Outcome::Unfinished,
@@ -99,10 +100,8 @@ fn failures(cases: &Cases, summary: &Summary<'_>) -> String {
             Some(Finding::Observation(of)) => of.kind.title().to_owned(),
             None => "No reason was found up to its last event".to_owned(),
         };
-        let (line, file) = (
-            first.map_or(case.last_line, Finding::line),
-            cases.of_file(case.file),
-        );
+        let line = first.map_or(case.last_line, Finding::line);
+        let file = cases.of_file(case.file);
         wrapped(
             "- ",
             &format!(

@@ -26,9 +26,11 @@ pub(crate) fn experiment(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     if matches.get_flag("list") {
         return list_option::print(&items(), matches);
     }
-    let (base, mut has_unfinished) = (BaseUrl::read(matches), false);
+    let base = BaseUrl::read(matches);
+    let mut has_unfinished = false;
     let options = Options::read(matches)?;
-    let (experiment, all) = (&options.experiment, options.experiment.series());
+    let experiment = &options.experiment;
+    let all = options.experiment.series();
     let mut driver = Driver::new(all.len(), experiment.trials(), options.jobs);
     let summaries = all
         .iter()

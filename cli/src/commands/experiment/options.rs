@@ -136,7 +136,8 @@ impl Options {
     /// The experiment is missing, or a setting is invalid.
     pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<Self> {
         let experiment = read_experiment(matches)?;
-        let (link, format) = (value::<u32>(matches, "link"), value(matches, "format"));
+        let link = value::<u32>(matches, "link");
+        let format = value(matches, "format");
         let trials = experiment.trials();
         ensure!(
             link.is_none_or(|trial| (1..=trials).contains(&trial)),

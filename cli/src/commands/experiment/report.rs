@@ -31,7 +31,8 @@ pub(super) fn report<'a>(
         .iter()
         .copied()
         .partition(is_shared);
-    let (mut rows, mut limits_us) = (Vec::new(), BTreeSet::new());
+    let mut rows = Vec::new();
+    let mut limits_us = BTreeSet::new();
     let mut cites_paper = false;
     for (series, summary) in summaries {
         cites_paper |= !series.published().is_empty();

@@ -12,7 +12,8 @@ use super::options::Options;
 use super::report::caption;
 
 pub(super) fn json(options: &Options, outcome: &Outcome, answer: &Answer) -> String {
-    let (question, finding) = (&options.question, answer.finding.as_ref());
+    let question = &options.question;
+    let finding = answer.finding.as_ref();
     let is_decided = finding.is_some() || outcome.is_complete();
     let bounds: Value = BOUNDS
         .iter()

@@ -178,7 +178,8 @@ impl Examiner {
         }
         let earlier = self.ended.load(Ordering::Relaxed);
         self.begun.fetch_add(1, Ordering::Relaxed);
-        let (started, processes) = (Instant::now(), Processes::default());
+        let started = Instant::now();
+        let processes = Processes::default();
         let result = self
             .start(exercise, &command, &processes)
             .map_err(|error| Failure::uncertain(format!("{error:#}")))

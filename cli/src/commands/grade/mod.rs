@@ -76,7 +76,9 @@ pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         .map(|one| one.name.chars().count())
         .max()
         .unwrap_or(0);
-    let (started, mut output, mut graded) = (Instant::now(), Output::new(), Vec::new());
+    let started = Instant::now();
+    let mut output = Output::new();
+    let mut graded = Vec::new();
     if !is_json {
         writeln!(output, "{}", report::head(&exercises, width));
         output.flush()?;
@@ -120,10 +122,13 @@ fn play_all(
     let tasks: Vec<(usize, usize)> = (0..programs.len())
         .flat_map(|program| order.iter().map(move |place| (program, *place)))
         .collect();
-    let (next, (sender, results)) = (AtomicUsize::new(0), channel());
+    let next = AtomicUsize::new(0);
+    let (sender, results) = channel();
     thread::scope(|scope| {
         for _ in 0..jobs.min(tasks.len()) {
-            let (sender, next, tasks) = (sender.clone(), &next, &tasks);
+            let sender = sender.clone();
+            let next = &next;
+            let tasks = &tasks;
             scope.spawn(move || {
                 while let Some(&(program, place)) = tasks.get(next.fetch_add(1, Ordering::Relaxed))
                     && let Some(result) = examiner.play(&programs[program], &exercises[place])

@@ -120,7 +120,8 @@ struct Withdrawal {
 impl Drop for Withdrawal {
     fn drop(&mut self) {
         if let Some(unlock) = self.unlock.take() {
-            let (cluster, caller) = (self.node.cluster.clone(), self.caller.clone());
+            let cluster = self.node.cluster.clone();
+            let caller = self.caller.clone();
             tokio::spawn(async move { cluster.request(caller, unlock, None).await });
         }
     }

@@ -497,7 +497,8 @@ impl Driver {
             }
             Command::SendOnStream { ticket, request } => {
                 if let Some(Open::Stream(stream, responses)) = self.open.get(&ticket) {
-                    let (stream, responses) = (*stream, responses.clone());
+                    let stream = *stream;
+                    let responses = responses.clone();
                     if let Err(error) = self.act(Action::SendOnStream { stream, request }) {
                         let _client_left = responses.try_send(Err(error.into()));
                         self.give_up(ticket);

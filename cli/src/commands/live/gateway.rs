@@ -92,7 +92,8 @@ async fn call(State(node): State<Node>, request: HttpRequest) -> HttpResponse {
 
 /// The whole body; `None` if it is too large, or breaks off.
 async fn read_body(mut body: Body) -> Option<Vec<u8>> {
-    let (mut kept, mut length) = (Vec::new(), 0);
+    let mut kept = Vec::new();
+    let mut length = 0;
     while length <= MAX_DISCARDED_BYTES
         && let Some(frame) = body.frame().await
     {

@@ -149,7 +149,8 @@ impl UnaryService<Bytes> for Unary {
     type Future = Answer<Bytes>;
 
     fn call(&mut self, request: tonic::Request<Bytes>) -> Self::Future {
-        let (node, method) = (self.node.clone(), self.method);
+        let node = self.node.clone();
+        let method = self.method;
         Box::pin(async move {
             let caller = caller(&node, request.metadata());
             let timeout = timeout(request.metadata());
@@ -185,7 +186,8 @@ impl StreamingService<Bytes> for Stream {
 
     fn call(&mut self, request: tonic::Request<Streaming<Bytes>>) -> Self::Future {
         let caller = caller(&self.node, request.metadata());
-        let (node, kind) = (self.node.clone(), self.kind);
+        let node = self.node.clone();
+        let kind = self.kind;
         let answer = respond(async move |client| {
             carry(&node, caller, kind, request.into_inner(), &client).await
         });

@@ -135,9 +135,11 @@ async fn serve(options: Options) -> anyhow::Result<()> {
         0
     };
     for node in NodeId::first(served_nodes) {
-        let (processes, served) = (cluster.processes.clone(), cluster.served.clone());
+        let processes = cluster.processes.clone();
+        let served = cluster.served.clone();
         let is_up = start_of(&processes.borrow(), node).is_some();
-        let (cluster, addresses) = (cluster.clone(), addresses.clone());
+        let cluster = cluster.clone();
+        let addresses = addresses.clone();
         let address = addresses.of(node);
         let service = move |ip| {
             gateway::routes(Node {

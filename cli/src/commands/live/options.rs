@@ -292,7 +292,8 @@ impl Options {
             "{file} contains a different run from the saved one that you named; record to another file"
         );
         for setting in &self.settings {
-            let (mut setup, mut seed) = (run.setup().clone(), run.seed());
+            let mut setup = run.setup().clone();
+            let mut seed = run.seed();
             setting.apply(&mut setup, &mut seed)?;
             ensure!(
                 (&setup, seed) == (run.setup(), run.seed()),

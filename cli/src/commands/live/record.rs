@@ -146,7 +146,8 @@ fn update(log: &str) -> anyhow::Result<Option<String>> {
     if reader.setup().behaviour >= Behaviour::FIRST_EXACT {
         return Ok(None);
     }
-    let (mut actions, mut until) = (Vec::new(), 0);
+    let mut actions = Vec::new();
+    let mut until = 0;
     for line in lines {
         match reader.read(line)? {
             Line::Action(action) => {

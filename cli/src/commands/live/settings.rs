@@ -160,7 +160,8 @@ impl Setting {
     /// # Errors
     /// The value is invalid.
     pub(super) fn apply(&self, setup: &mut Setup, seed: &mut u64) -> anyhow::Result<()> {
-        let (name, value) = (self.name(), &self.value);
+        let name = self.name();
+        let value = &self.value;
         (self.known.set)(setup, seed, value).map_err(|error| match error.downcast_ref() {
             Some(error) => anyhow!("--{name}: {}", bad_number(value, error)),
             None => error.context(format!("--{name}: `{value}'")),

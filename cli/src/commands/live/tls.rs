@@ -264,7 +264,8 @@ pub(super) fn key_error(
     certificate_file: &Path,
     key_file: &Path,
 ) -> anyhow::Error {
-    let (key, certificate) = (key_file.display(), certificate_file.display());
+    let key = key_file.display();
+    let certificate = certificate_file.display();
     let what = match error {
         rustls::Error::InconsistentKeys(_) => {
             format!("the key in {key} does not match the certificate in {certificate}")

@@ -52,7 +52,8 @@ pub(crate) fn command() -> Command {
 /// The table is missing or cannot be read.
 pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let reading = read(&values::<String>(matches, "table"))?;
-    let (table, effort) = (reading.table(), Effort::Thorough);
+    let table = reading.table();
+    let effort = Effort::Thorough;
     let (text, answers) = if wants_json(matches) {
         let answers = replayed_answers(table, effort);
         (json::json(&reading, &answers), answers)

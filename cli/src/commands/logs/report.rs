@@ -250,7 +250,9 @@ impl Layout<'_> {
 fn repair(repaired: &Repaired) -> String {
     let plain = &repaired.plain;
     let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
-    let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
+    let node = plain.follower();
+    let accepted = entry(&plain.accepted());
+    let log = plain.log();
     match &repaired.repair_kind {
         RepairKind::Snapshot(story) => story.to_string(),
         RepairKind::Accepts => format!("{node} accepts {accepted} and ends with {log}."),
@@ -299,7 +301,8 @@ fn chances(prospect: &Prospect) -> String {
     if let Some(reason) = &prospect.reason {
         return reason.to_string();
     }
-    let (node, voters) = (prospect.node, &prospect.voters[..]);
+    let node = prospect.node;
+    let voters = &prospect.voters[..];
     let known = Wording::from(voters);
     let loses = |why: &str| format!("{node} cannot win, because it {why}.");
     match (prospect.chance, voters) {

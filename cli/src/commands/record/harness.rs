@@ -121,7 +121,8 @@ impl Harness {
     /// The harness is not recognised, or cannot be read.
     pub(super) fn with_recorder(&self) -> anyhow::Result<Changes> {
         let mut changes = Changes::new(&self.root);
-        let (mut files, mut sources) = (BTreeMap::new(), BTreeMap::new());
+        let mut files = BTreeMap::new();
+        let mut sources = BTreeMap::new();
         for name in self.layout.files() {
             let file = changes
                 .read(Path::new(name))?

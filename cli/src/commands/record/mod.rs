@@ -57,7 +57,8 @@ pub(crate) fn command() -> Command {
 /// The harness is not recognised, or a file cannot be read or written.
 pub(crate) fn record(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let path = |id| value::<OsString>(matches, id).map(PathBuf::from);
-    let (is_dry, is_undo) = (matches.get_flag("dry-run"), matches.get_flag("undo"));
+    let is_dry = matches.get_flag("dry-run");
+    let is_undo = matches.get_flag("undo");
     if let Some(package) = path("copy-to") {
         anyhow::ensure!(
             !is_undo && path("folder").is_none(),

@@ -42,7 +42,8 @@ pub(super) fn test(config: &Source) -> Option<Vec<Addition>> {
     config.method("*Config)AddService(")?;
     let make = config.method("func MakeConfig(")?;
     let (started, (this, arguments)) = make.only(|code| code.split_once(".MakeGroupStart("))?;
-    let (test, program) = (make.subject()?, arguments.split([',', ')']).next()?);
+    let test = make.subject()?;
+    let program = arguments.split([',', ')']).next()?;
     let cleanup = config.method("*Config)Cleanup(")?;
     let additions = vec![
         started.before(format!(

@@ -207,7 +207,9 @@ fn indent(line: &[u8]) -> &[u8] {
 
 /// The code of a line. `open` is the text that will end the present comment or literal, which may span lines.
 fn code_of(line: &str, open: &mut Option<&'static str>) -> String {
-    let (mut code, mut rest, mut has_gap) = (String::new(), line, false);
+    let mut code = String::new();
+    let mut rest = line;
+    let mut has_gap = false;
     while let Some(character) = rest.chars().next() {
         let mut length = character.len_utf8();
         match (*open, character) {

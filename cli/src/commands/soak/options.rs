@@ -128,7 +128,8 @@ impl Request {
         if let Some(names) = ToBreak::list(matches, system)? {
             return Ok(Self::ListRules(names));
         }
-        let (seeds, jobs) = (value(matches, "seeds"), value(matches, "jobs"));
+        let seeds = value(matches, "seeds");
+        let jobs = value(matches, "jobs");
         let nodes: Option<u8> = value(matches, "nodes");
         let events = value(matches, "events");
         let file: Option<OsString> = value(matches, "file");

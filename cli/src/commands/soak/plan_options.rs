@@ -192,7 +192,8 @@ pub(super) fn arguments() -> impl Iterator<Item = Arg> {
 /// # Errors
 /// A value is invalid.
 pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<(Plans, Option<&'static str>)> {
-    let (mut plan, mut last) = (Plans::default(), None);
+    let mut plan = Plans::default();
+    let mut last = None;
     for (given, text) in in_order(matches, OPTIONS.iter().map(|known| (known.name, known))) {
         (given.set)(&mut plan, &text)?;
         last = Some(given.name);
@@ -255,7 +256,8 @@ fn set_latency(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
             "a duration such as 100ms or a range such as 40ms..120ms",
         )
     })?;
-    (range.min_us, range.max_us) = (range.min_us.max(1), range.max_us.max(1));
+    range.min_us = range.min_us.max(1);
+    range.max_us = range.max_us.max(1);
     plan.options.latency = Some(notation::span(range));
     Ok(())
 }

@@ -70,7 +70,8 @@ pub(super) fn with_nodes(mut plans: Plans, nodes: Option<u8>) -> anyhow::Result<
 /// # Errors
 /// The program cannot run, or a file cannot be read or written.
 pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
-    let (processes, interrupted) = (Processes::default(), interrupt::flag()?);
+    let processes = Processes::default();
+    let interrupted = interrupt::flag()?;
     let trials = Trials::new(&options.program, options.jobs, processes, interrupted)?;
     let search = Search(trials);
     let status = match options.file {
@@ -119,7 +120,9 @@ struct Search(Trials);
 impl Search {
     /// Plays a file several times, and says how often a promise broke. Returns the exit status.
     fn repeat(&self, name: &str, source: &str, seeds: Range<u64>) -> anyhow::Result<ExitCode> {
-        let (mut runs, mut broken, mut doubts) = (0, 0, 0);
+        let mut runs = 0;
+        let mut broken = 0;
+        let mut doubts = 0;
         self.0.run(
             seeds,
             &|_| source.to_owned(),
@@ -154,7 +157,10 @@ impl Search {
         let stop = AtomicBool::new(false);
         let mut soonest: Option<(u64, RunReport)> = None;
         let mut failures = BTreeMap::<String, u64>::new();
-        let (mut runs, mut faults, mut operations, mut doubts) = (0, 0, 0, 0);
+        let mut runs = 0;
+        let mut faults = 0;
+        let mut operations = 0;
+        let mut doubts = 0;
         let on_run = |seed, run: RunReport| {
             // Other runs may end before they notice that the search has stopped.
             if stop.load(Ordering::Relaxed) {

@@ -126,7 +126,8 @@ fn check_target<'a>(
 
 /// Calls `work`, which returns the number of finished rows, until all are done. A terminal shows the progress.
 fn with_progress(total: usize, mut work: impl FnMut() -> usize) {
-    let (is_watched, mut shown) = (stderr().is_terminal(), 0);
+    let is_watched = stderr().is_terminal();
+    let mut shown = 0;
     while shown < total {
         let done = work();
         if is_watched && done > shown {
@@ -193,7 +194,8 @@ fn mark_assignment(book: &mut Gradebook, format: &Format, output: &mut Output) -
 }
 
 fn print_marks(book: &Gradebook, output: &mut Output) {
-    let (assignment, rows) = (book.assignment(), book.rows());
+    let assignment = book.assignment();
+    let rows = book.rows();
     writeln!(
         output,
         "Assignment: {} (out of {})",

@@ -149,7 +149,8 @@ pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         Some("json") => bail!("--format json can only be used with --list or `task check FILE'"),
         _ => {}
     }
-    let (mut output, base) = (Output::new(), BaseUrl::read(matches));
+    let mut output = Output::new();
+    let base = BaseUrl::read(matches);
     let is_good = match &words[..] {
         _ if is_list => print_names(&mut output).map(|()| true)?,
         [first] if first == "check" => {
@@ -185,7 +186,9 @@ pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 fn print_names(output: &mut Output) -> anyhow::Result<()> {
     for task in built_in_tasks() {
         let parsed = Task::parse(task.source).context(task.name)?;
-        let (name, system, title) = (task.name, parsed.system_kind().name(), parsed.title());
+        let name = task.name;
+        let system = parsed.system_kind().name();
+        let title = parsed.title();
         writeln!(output, "{name:29} {system:10} {title}");
     }
     Ok(())

@@ -24,7 +24,9 @@ pub(super) fn print_rows(rows: &[Row], output: &mut Output) {
         .filter(|chars| *chars > 0)
         .map_or(0, |chars| chars + 2);
     for row in rows {
-        let (line, name, verdict) = (row.line, printable(&row.name), row.verdict.name());
+        let line = row.line;
+        let name = printable(&row.name);
+        let verdict = row.verdict.name();
         let count = row.actions.map(actions).unwrap_or_default();
         writeln!(
             output,

@@ -196,7 +196,8 @@ fn print_solution(judge: &Judge, output: &mut Output) {
     for paragraph in &solved.why {
         writeln!(output, "  Why it worked: {paragraph}");
     }
-    let (count, seconds) = (actions(solved.actions), solved.moment.at as f64 / 1e6);
+    let count = actions(solved.actions);
+    let seconds = solved.moment.at as f64 / 1e6;
     writeln!(
         output,
         "  Solved in {count}, at {seconds:.3} s. Doing nothing does not solve it."

@@ -29,12 +29,15 @@ fn count(element: &BytesStart<'_>, name: &str) -> u32 {
 pub(super) fn read(content: &[u8], cells: &mut Cells) -> Result<(), Error> {
     let mut reader = Reader::from_str(str::from_utf8(content).or(Err(DAMAGED))?);
     reader.config_mut().expand_empty_elements = true;
-    let (mut sheet, mut rows, mut columns) = (String::new(), 0..0_u32, 0..0_u32);
+    let mut sheet = String::new();
+    let mut rows = 0..0_u32;
+    let mut columns = 0..0_u32;
     loop {
         match reader.read_event().or(Err(DAMAGED))? {
             Event::Start(element) => match element.name().as_ref() {
                 "table:table" => {
-                    (sheet, rows) = (attribute(&element, "table:name").unwrap_or_default(), 0..0);
+                    sheet = attribute(&element, "table:name").unwrap_or_default();
+                    rows = 0..0;
                 }
                 "table:table-row" => {
                     rows = rows.end
@@ -74,7 +77,8 @@ pub(super) fn read(content: &[u8], cells: &mut Cells) -> Result<(), Error> {
 
 /// The value of a cell, and the target of its last hyperlink.
 fn cell(reader: &mut Reader<&[u8]>, start: &BytesStart<'_>) -> Option<(String, String)> {
-    let (mut text, mut target) = (String::new(), String::new());
+    let mut text = String::new();
+    let mut target = String::new();
     loop {
         match reader.read_event().ok()? {
             Event::Start(element) => match element.name().as_ref() {

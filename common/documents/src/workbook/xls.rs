@@ -23,7 +23,8 @@ const END: u16 = 0xa;
 const FILE_PASS: u16 = 0x2f;
 
 pub(super) fn check_size(bytes: &[u8]) -> Result<(), Error> {
-    let (mut file, mut stream) = (CompoundFile::open(Cursor::new(bytes))?, Vec::new());
+    let mut file = CompoundFile::open(Cursor::new(bytes))?;
+    let mut stream = Vec::new();
     let name = if file.is_stream("Workbook") {
         "Workbook"
     } else {
@@ -31,7 +32,11 @@ pub(super) fn check_size(bytes: &[u8]) -> Result<(), Error> {
     };
     file.open_stream(name)?.read_to_end(&mut stream)?;
     let number = |at: usize| Some(u16::from_le_bytes(*stream.get(at..)?.first_chunk()?));
-    let (mut at, mut depth, mut earlier, mut rows, mut columns) = (0, 0_u32, 0, 0, 0);
+    let mut at = 0;
+    let mut depth = 0_u32;
+    let mut earlier = 0;
+    let mut rows = 0;
+    let mut columns = 0;
     while let (Some(kind), Some(length)) =
         (number(at).filter(|kind| *kind != FILE_PASS), number(at + 2))
     {

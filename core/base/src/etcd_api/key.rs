@@ -62,7 +62,8 @@ impl Ord for Key {
 /// memory, as parts of one log entry, and are equal at once.
 #[must_use]
 pub fn same_bytes(a: &[u8], b: &[u8]) -> bool {
-    let ((a_words, a_rest), (b_words, b_rest)) = (a.as_chunks::<8>(), b.as_chunks::<8>());
+    let (a_words, a_rest) = a.as_chunks::<8>();
+    let (b_words, b_rest) = b.as_chunks::<8>();
     let mut words = a_words.iter().zip(b_words);
     a.len() == b.len()
         && (a.as_ptr() == b.as_ptr()

@@ -188,7 +188,8 @@ impl QueueKey {
 #[must_use]
 pub fn lock_name(key: &[u8]) -> Option<&[u8]> {
     let slash = key.iter().rposition(|byte| *byte == b'/')?;
-    let (name, lease) = (&key[..slash], &key[slash + 1..]);
+    let name = &key[..slash];
+    let lease = &key[slash + 1..];
     let is_lease = matches!(lease.len(), 15 | 16)
         && lease
             .iter()

@@ -31,7 +31,8 @@ pub(super) fn fields(name: &str) -> &'static [Field] {
 type Kinds = BTreeMap<(&'static str, &'static str), &'static str>;
 
 static TYPES: LazyLock<(Kinds, BTreeMap<&'static str, Vec<Field>>)> = LazyLock::new(|| {
-    let (mut kinds, mut types) = (Kinds::new(), BTreeMap::new());
+    let mut kinds = Kinds::new();
+    let mut types = BTreeMap::new();
     for line in TABLE.lines() {
         if let Some((kind, name)) = line.split_once(" = ") {
             let (api_version, kind) = kind.split_once(' ').unwrap_or_default();

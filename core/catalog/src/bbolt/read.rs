@@ -112,7 +112,8 @@ struct Meta {
 
 impl Meta {
     fn read(page: &[u8]) -> Option<Self> {
-        let (order, meta) = (Order::of(page)?, page.get(HEADER_BYTES..)?);
+        let order = Order::of(page)?;
+        let meta = page.get(HEADER_BYTES..)?;
         let is_valid = order.number(meta, 4, 4)? == u64::from(VERSION)
             && order.number(meta, CHECKED_BYTES, 8)? == checksum(&meta[..CHECKED_BYTES]);
         is_valid.then_some(Self {
@@ -240,7 +241,8 @@ impl Database {
         mut waiting: Vec<usize>,
         mut visit: impl FnMut(Vec<Pair>),
     ) -> Result<usize, FileError> {
-        let (order, mut seen) = (self.order, BTreeSet::new());
+        let order = self.order;
+        let mut seen = BTreeSet::new();
         while let Some(id) = waiting.pop() {
             let damaged = FileError::Page(id);
             let page = self.page(id).ok_or(damaged)?;

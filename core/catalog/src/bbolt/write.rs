@@ -53,10 +53,8 @@ fn size(bytes: usize) -> u32 {
 
 /// Appends a page to the file, and returns its number.
 fn add_page(file: &mut Vec<u8>, kind: u16, elements: usize, content: &[u8]) -> u64 {
-    let (id, pages) = (
-        file.len() / PAGE_BYTES,
-        (HEADER_BYTES + content.len()).div_ceil(PAGE_BYTES),
-    );
+    let id = file.len() / PAGE_BYTES;
+    let pages = (HEADER_BYTES + content.len()).div_ceil(PAGE_BYTES);
     file.put_u64_le(id as u64);
     file.put_u16_le(kind);
     file.put_u16_le(u16::try_from(elements).expect("a page has room for fewer"));
@@ -98,7 +96,8 @@ fn add_level(
     pairs: &[Pair],
     put_element: impl Fn(&mut Vec<u8>, usize, u32),
 ) -> Vec<(Bytes, u64)> {
-    let (mut pages, mut first) = (Vec::new(), 0);
+    let mut pages = Vec::new();
+    let mut first = 0;
     while first < pairs.len() || pages.is_empty() {
         let mut used = HEADER_BYTES;
         // A page takes at least two pairs, so that the next level is smaller.
@@ -110,7 +109,8 @@ fn add_level(
                 *place < 2 || used <= PAGE_BYTES
             });
         let count = fitting.count();
-        let (mut content, mut data) = (Vec::new(), Vec::<u8>::new());
+        let mut content = Vec::new();
+        let mut data = Vec::<u8>::new();
         for (place, (key, value)) in pairs[first..first + count].iter().enumerate() {
             put_element(
                 &mut content,

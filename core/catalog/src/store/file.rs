@@ -216,7 +216,8 @@ fn revision_bytes(main: i64, sub: i64) -> Vec<u8> {
 }
 
 fn revision_of(key: &[u8]) -> Option<Revision> {
-    let (mut main, mut sub) = (key, key.get(9..REVISION_BYTES)?);
+    let mut main = key;
+    let mut sub = key.get(9..REVISION_BYTES)?;
     let revision = Revision {
         main: main.get_i64(),
         sub: sub.get_i64(),
@@ -233,12 +234,11 @@ fn changes(
     compacted: i64,
     leases: &[LeaseRecord],
 ) -> Option<Vec<VersionRecord>> {
-    let (mut kept, mut replaced) = (Vec::new(), BTreeSet::new());
+    let mut kept = Vec::new();
+    let mut replaced = BTreeSet::new();
     for (key, value) in versions.into_iter().rev() {
-        let (revision, deleted) = (
-            revision_of(&key)?,
-            key.get(REVISION_BYTES) == Some(&TOMBSTONE),
-        );
+        let revision = revision_of(&key)?;
+        let deleted = key.get(REVISION_BYTES) == Some(&TOMBSTONE);
         let mut kv = KeyValue::decode(value).ok()?;
         kv.mod_revision = revision.main;
         if leases

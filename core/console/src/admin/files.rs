@@ -224,9 +224,11 @@ fn remove(
     is_recursive: bool,
     is_forced: bool,
 ) -> Result<(), String> {
-    let (items, shown) = (whole_items(machines, target)?, path::short(target));
+    let items = whole_items(machines, target)?;
+    let shown = path::short(target);
     if items.is_empty() && is_forced {
-        let (node, data_dirs) = (machines.here, machines.data_dirs(machines.here));
+        let node = machines.here;
+        let data_dirs = machines.data_dirs(machines.here);
         machines.say(format!(
             "There was nothing to delete at {shown}. {node}'s data directory is {}.",
             path::short(&data_dirs[0])

@@ -284,7 +284,8 @@ impl Flags {
                     "--election-timeout[{election_ms}ms] is too long, and should be set less than {MAX_ELECTION_MS}ms"
                 ));
             }
-            (options.tick_us, options.heartbeat_ticks) = (u64::from(heartbeat_ms) * 1_000, 1);
+            options.tick_us = u64::from(heartbeat_ms) * 1_000;
+            options.heartbeat_ticks = 1;
         }
         validate_options(&options).map_err(|error| error.to_string())?;
         Ok(options)

@@ -29,7 +29,8 @@ pub(super) struct Launch<'a, 'b> {
 impl Launch<'_, '_> {
     /// Prepares the node's disk for its start. A running node is left alone if its disk stays the same.
     pub(super) fn prepare(mut self) -> Result<Next, String> {
-        let (node, member) = (self.node, path::member(self.data_dir));
+        let node = self.node;
+        let member = path::member(self.data_dir);
         let may_join =
             self.flags.is_existing() || self.flags.cluster.is_empty() && !self.flags.is_forced();
         if let Some(directory) = self.machines.directory(node, &member) {
@@ -101,7 +102,8 @@ impl Launch<'_, '_> {
         {
             self.refuse_twin(own.initial_cluster())?;
         }
-        let (machines, node) = (&mut *self.machines, self.node);
+        let machines = &mut *self.machines;
+        let node = self.node;
         let is_refused = machines.run.member(node).is_some_and(|own| {
             machines
                 .peers_of(node)
@@ -151,7 +153,9 @@ impl Launch<'_, '_> {
     /// Whether the flags describe a member that already exists. A run's cluster exists before any line has started it, so the first line
     /// that fits one of its members only tells where that member's data is.
     fn describes_present_member(&mut self) -> Result<bool, String> {
-        let (machines, node, flags) = (&mut *self.machines, self.node, self.flags);
+        let machines = &mut *self.machines;
+        let node = self.node;
+        let flags = self.flags;
         let is_untouched = machines.has_disk(node)
             && [Fact::DataDir, Fact::MovedDisk]
                 .iter()
@@ -176,7 +180,8 @@ impl Launch<'_, '_> {
 
     /// Compares `--initial-cluster` with the members that a running node knows (`ValidateClusterAndAssignIDs`).
     fn check_members(&mut self, contact: NodeId) -> Result<(), String> {
-        let (machines, listed) = (&mut *self.machines, &self.flags.cluster);
+        let machines = &mut *self.machines;
+        let listed = &self.flags.cluster;
         let members: Vec<NodeId> = machines
             .members_at(contact)
             .iter()
@@ -246,7 +251,9 @@ impl Launch<'_, '_> {
 
     /// The members and the token of the cluster that an empty directory begins.
     fn initial_cluster(&mut self) -> Result<(Vec<NodeId>, String), String> {
-        let (machines, node, flags) = (&mut *self.machines, self.node, self.flags);
+        let machines = &mut *self.machines;
+        let node = self.node;
+        let flags = self.flags;
         let token = flags
             .get("initial-cluster-token")
             .unwrap_or(CLUSTER_TOKEN)
@@ -274,10 +281,8 @@ impl Launch<'_, '_> {
         }
         let own = flags.own_place()?;
         let mut members = machines.founders(&flags.cluster)?;
-        let (listed, advertised) = (
-            &flags.cluster[own].urls,
-            flags.peer_urls().unwrap_or_default(),
-        );
+        let listed = &flags.cluster[own].urls;
+        let advertised = flags.peer_urls().unwrap_or_default();
         if members[own] != node || !is_same(listed, advertised) {
             return Err(format!(
                 "--initial-cluster has {listed} but missing from --initial-advertise-peer-urls={advertised}"
@@ -343,7 +348,8 @@ impl Launch<'_, '_> {
     }
 
     fn announce(&mut self, with: &str, members: &[NodeId]) {
-        let (node, shown) = (self.node, path::short(self.data_dir));
+        let node = self.node;
+        let shown = path::short(self.data_dir);
         let cluster = if members == [node] {
             "its own".to_owned()
         } else {

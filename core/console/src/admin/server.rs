@@ -187,7 +187,8 @@ impl Server {
 
     /// What to report; `None` while it is worth waiting.
     fn outcome(&self, run: &Run) -> Option<String> {
-        let (node, frame) = (self.node, run.frame().node(self.node)?);
+        let node = self.node;
+        let frame = run.frame().node(self.node)?;
         if !frame.is_starting {
             return Some(format!("{node} is running and serves clients."));
         }

@@ -37,10 +37,8 @@ pub(super) fn start(machines: &mut Machines<'_>, node: NodeId) -> Result<Option<
             .directory(node, &item.path)
             .is_some_and(|it| it.is_restored)
         {
-            let (used, unused) = (
-                path::short(&data_dir),
-                path::short(path::split(&item.path).0),
-            );
+            let used = path::short(&data_dir);
+            let unused = path::short(path::split(&item.path).0);
             machines.say(format!("{node} starts from {used} and not from the restored {unused}, which needs `etcd --data-dir {unused}'."));
         }
     }
@@ -154,7 +152,8 @@ pub(super) fn containers(
     context: &mut CommandContext<'_>,
     words: &[String],
 ) -> Result<Started, String> {
-    let (verb, names) = (&words[0], &words[1..]);
+    let verb = &words[0];
+    let names = &words[1..];
     if names.is_empty() || operands(names).len() < names.len() {
         return Err(format!(
             "only `docker {verb} CONTAINER…' is simulated, without options"

@@ -532,7 +532,8 @@ impl Client<'_> {
         &mut self,
         request: StreamRequest,
     ) -> ControlFlow<i32, usize> {
-        let (node, stream) = (self.connected_node(), self.state.streams.len());
+        let node = self.connected_node();
+        let stream = self.state.streams.len();
         if self
             .context
             .run

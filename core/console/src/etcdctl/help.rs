@@ -148,7 +148,8 @@ fn commands(group: &CommandSpec) -> String {
     let lengths = group.children().map(|child| child.name().len());
     let width = lengths.max().unwrap_or(0).max(MIN_NAME_WIDTH);
     let line = |command: &CommandSpec| {
-        let (name, summary) = (command.name(), command.summary);
+        let name = command.name();
+        let summary = command.summary;
         format!("  {name:width$} {summary}\n")
     };
     if (group.tool, group.path) != (Tool::Etcdctl, "") {

@@ -279,7 +279,8 @@ fn completion(command: &ParsedCommand<'_>) -> ProgramResult {
 
 /// The error of a command that has nothing to work on in the simulation.
 fn not_applicable(command: &ParsedCommand<'_>, why: &str) -> ProgramResult {
-    let (tool, path) = (command.spec.tool.name(), command.spec.path);
+    let tool = command.spec.tool.name();
+    let path = command.spec.path;
     let message = format!("Error: `{tool} {path}' does not apply to the simulation: {why}");
     Err(CommandOutput::failure(message, exit::ERROR))
 }
@@ -290,7 +291,8 @@ fn parse_endpoints(
     command: &ParsedCommand<'_>,
 ) -> Result<(Vec<Endpoint>, Vec<OutputLine>), CommandOutput> {
     let Some(list) = command.flags.get("endpoints") else {
-        let (mut node, mut notes) = (context.node, Vec::new());
+        let mut node = context.node;
+        let mut notes = Vec::new();
         if context.host.is_some() {
             let mut machines = Machines::of(context);
             node = machines

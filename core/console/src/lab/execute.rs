@@ -166,7 +166,8 @@ fn expect_entry(
         return CommandOutput::default();
     };
     let printed: Vec<&str> = entry.output.iter().map(|line| line.text.as_str()).collect();
-    let (line, printed) = (&entry.line, printed.join("; "));
+    let line = &entry.line;
+    let printed = printed.join("; ");
     CommandOutput::failure(format!("expect: `{line}' {difference} `{printed}'"), 1)
 }
 

@@ -234,7 +234,9 @@ fn promises(run: &Run, observer: &RunObserver) -> String {
         seen if seen < events => format!(" (checked up to event {seen} of {events})"),
         _ => String::new(),
     };
-    let (mut all, mut violated, mut not_promised) = (0, Vec::new(), String::new());
+    let mut all = 0;
+    let mut violated = Vec::new();
+    let mut not_promised = String::new();
     for (promise, verdict) in observer.verdicts() {
         let is_promised = promise.is_promised_by(observer.system_kind());
         all += usize::from(is_promised);
@@ -289,11 +291,9 @@ pub(crate) fn log(args: &mut Arguments<'_>) -> LabResult {
     }
     let mut text = String::new();
     if let Some(snapshot) = node.raft_contents().and_then(RaftContents::snapshot) {
-        let (index, term, members) = (
-            snapshot.index,
-            snapshot.term,
-            notation::members(&snapshot.configuration),
-        );
+        let index = snapshot.index;
+        let term = snapshot.term;
+        let members = notation::members(&snapshot.configuration);
         let _ = writeln!(
             text,
             "1 to {index}: in the snapshot, with the last term {term} and the members {members}"

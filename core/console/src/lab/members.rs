@@ -155,7 +155,8 @@ impl Process for MemberProcess {
 /// Finds a node in the member list by its name. A member that has never started has no name, so
 /// its peer URL counts. That of a started member is ignored, because it can be changed.
 fn find_member(members: &[MemberInfo], node: NodeId) -> Option<&MemberInfo> {
-    let (name, url) = (node.to_string(), peer_url(node));
+    let name = node.to_string();
+    let url = peer_url(node);
     let by_name = members.iter().find(|member| member.name == name);
     by_name.or_else(|| {
         let mut unstarted = members.iter().filter(|member| member.name.is_empty());

@@ -35,7 +35,8 @@ impl Process for UntilProcess {
         context: &mut CommandContext<'_>,
         _: &mut Vec<OutputLine>,
     ) -> Option<CommandOutput> {
-        let (run, now) = (&*context.run, context.run.now());
+        let run = &*context.run;
+        let now = context.run.now();
         let result = self.wait.follow(run.frame(), now, context.observer);
         self.next_check_at = self.wait.next_check_at(now);
         Some(match result? {
@@ -119,7 +120,8 @@ impl Process for StepProcess {
             return None;
         }
         let within = short_seconds(self.within_us);
-        let (counted, count) = (self.counted, self.count);
+        let counted = self.counted;
+        let count = self.count;
         let name = STEP_KINDS
             .iter()
             .find(|(_, kind)| *kind == self.kind)

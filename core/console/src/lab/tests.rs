@@ -244,7 +244,8 @@ fn the_messages_of_one_sender_are_dropped() {
         assert!(run.now() < 60_000_000, "no messages cross");
         run.step();
     }
-    let (own, dropped) = (flights(&run).0, actions(&run, "message from leader drop"));
+    let own = flights(&run).0;
+    let dropped = actions(&run, "message from leader drop");
     assert_eq!(dropped.len(), own.len());
     for (sent, _) in own {
         let fault = MessageFault::Drop;

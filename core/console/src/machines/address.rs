@@ -194,7 +194,8 @@ impl Address {
                 .filter(|_| it.port != Port::Client(CLIENT_PORT));
             (host, around.map(|(before, _)| before.len()))
         };
-        let ((host, port), (other_host, other_port)) = (series(self), series(other));
+        let (host, port) = series(self);
+        let (other_host, other_port) = series(other);
         self.is_same_kind(other)
             && port == other_port
             && differ_only_in_domain(&host, &other_host)

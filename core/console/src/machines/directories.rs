@@ -239,7 +239,8 @@ impl Machines<'_> {
         if snapshot.len() > MAX_SNAPSHOT_BYTES {
             return Err("a snapshot to restore from must be at most 1.75 MiB".to_owned());
         }
-        let (members, token) = (directory.nodes(), directory.token.clone());
+        let members = directory.nodes();
+        let token = directory.token.clone();
         self.make_room(node, &members, &token)?;
         self.set_memo(&Key::Directory(node, member), None);
         self.choose_data_dir(node, path::split(member).0);

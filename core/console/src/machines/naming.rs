@@ -82,7 +82,8 @@ impl Machines<'_> {
         if let Some(host) = self.new_host.take() {
             self.give(host.host(), &host, node)?;
             self.give_name(host.host(), node);
-            (self.here, self.is_chosen) = (node, true);
+            self.here = node;
+            self.is_chosen = true;
         }
         Ok(())
     }

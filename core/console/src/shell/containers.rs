@@ -71,10 +71,8 @@ pub(super) fn read(program: &str, words: &[String]) -> Result<Exec, CommandOutpu
     };
     let mut arguments = if is_kubectl { KUBECTL } else { DOCKER_EXEC }.read(rest)?;
     let mut operands = std::mem::take(&mut arguments.operands).into_iter();
-    let (container, mut command) = (
-        operands.next().unwrap_or_default(),
-        Vec::from_iter(operands),
-    );
+    let container = operands.next().unwrap_or_default();
+    let mut command = Vec::from_iter(operands);
     if is_kubectl {
         let later = KUBECTL.read(&command)?;
         arguments.options.extend(later.options);

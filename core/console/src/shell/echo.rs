@@ -7,7 +7,8 @@ use super::error::not_simulated;
 pub(super) fn echo(words: &[String]) -> CommandOutput {
     let (options, operands) = split(words);
     let has_escapes = options.rfind('e') > options.rfind('E');
-    let (written, mut text) = (operands.join(" "), String::new());
+    let written = operands.join(" ");
+    let mut text = String::new();
     let mut rest = written.chars();
     while let Some(character) = rest.next() {
         if character != '\\' || !has_escapes {

@@ -88,8 +88,11 @@ impl Values<'_> {
         is_whole: bool,
     ) -> Result<Vec<String>, Unexpanded> {
         let text = &lexeme.token.text;
-        let (mut words, mut word, mut end) = (Vec::new(), String::new(), 0);
-        let (mut quotes, mut has_quotes) = (lexeme.quotes.iter().peekable(), false);
+        let mut words = Vec::new();
+        let mut word = String::new();
+        let mut end = 0;
+        let mut quotes = lexeme.quotes.iter().peekable();
+        let mut has_quotes = false;
         for expansion in &lexeme.expansions {
             let Some(value) = self.value(&expansion.source, variables)? else {
                 continue;

@@ -69,7 +69,8 @@ impl Line {
 
 /// Refuses a command that has taken the rest of its text with it, and says how many lines that is.
 fn check_end(typed: &str) -> Result<(), ShellError> {
-    let (mut open, mut lines) = (Continuation::default(), typed.trim_end().lines());
+    let mut open = Continuation::default();
+    let mut lines = typed.trim_end().lines();
     let mut left = lines.clone().skip(1).count();
     let has_end = lines.any(|line| {
         open.read(line, &|_| true);
@@ -90,7 +91,8 @@ pub(super) fn commands(lexemes: Vec<Lexeme>) -> Result<Vec<Command>, ShellError>
 
 fn counted_commands(all: Vec<Lexeme>, count: &mut usize) -> Result<Vec<Command>, ShellError> {
     let mut commands = Vec::new();
-    let (mut runs, mut lexemes) = (Runs::Always, Vec::<Lexeme>::new());
+    let mut runs = Runs::Always;
+    let mut lexemes = Vec::<Lexeme>::new();
     let mut rest = all.into_iter().peekable();
     count_one(count)?;
     while let Some(lexeme) = rest.next() {
@@ -129,7 +131,8 @@ fn counted_commands(all: Vec<Lexeme>, count: &mut usize) -> Result<Vec<Command>,
             count_one(count)?;
         }
         commands.push(Command { runs, lexemes });
-        (runs, lexemes) = (next, Vec::new());
+        runs = next;
+        lexemes = Vec::new();
     }
     if !lexemes.is_empty() {
         commands.push(Command { runs, lexemes });

@@ -198,7 +198,8 @@ pub(crate) fn split(typed: &str) -> Result<ParsedLine, ShellError> {
 
 /// Reads a line, which may be followed by the lines of its here-document.
 pub(super) fn read(typed: &str) -> Result<Vec<Lexeme>, ShellError> {
-    let (mut lexer, mut lexemes) = (Lexer::new(typed), Vec::new());
+    let mut lexer = Lexer::new(typed);
+    let mut lexemes = Vec::new();
     lexer.read_line(&mut lexemes)?;
     if lexer.read_document(&mut lexemes)? || lexer.rest.trim().is_empty() {
         Ok(lexemes)
@@ -209,7 +210,8 @@ pub(super) fn read(typed: &str) -> Result<Vec<Lexeme>, ShellError> {
 
 /// Reads any number of lines, as if `;` stood between them.
 pub(super) fn read_lines(text: &str) -> Result<Vec<Lexeme>, ShellError> {
-    let (mut lexer, mut lexemes) = (Lexer::new(text), Vec::new());
+    let mut lexer = Lexer::new(text);
+    let mut lexemes = Vec::new();
     while !lexer.rest.is_empty() {
         lexer.read_line(&mut lexemes)?;
         lexer.read_document(&mut lexemes)?;
@@ -228,7 +230,8 @@ pub(super) struct Fragment {
 
 /// Reads a line only to find where its command ends, so nothing is refused, and an unquoted `$(` is an ordinary parenthesis.
 pub(super) fn read_fragment(line: &str) -> Fragment {
-    let (mut lexer, mut lexemes) = (Lexer::new(line), Vec::new());
+    let mut lexer = Lexer::new(line);
+    let mut lexemes = Vec::new();
     lexer.is_fragment = true;
     let innermost = match lexer.read_line(&mut lexemes) {
         Err(ShellError::UnclosedQuote('\'')) => Some("'"),
@@ -482,7 +485,8 @@ impl<'a> Lexer<'a> {
 
     /// Reads what follows a `$`.
     fn read_expansion(&mut self, word: &mut Lexeme, is_quoted: bool) -> Result<(), ShellError> {
-        let (written, start) = (self.rest, word.token.text.len());
+        let written = self.rest;
+        let start = word.token.text.len();
         let found = if self.is_fragment && !is_quoted && self.nesting == 0 {
             None
         } else if self.take("((") {
@@ -536,7 +540,8 @@ impl<'a> Lexer<'a> {
     }
 
     fn read_arithmetic(&mut self) -> Result<Source, ShellError> {
-        let (mut expression, mut open) = (String::new(), 0);
+        let mut expression = String::new();
+        let mut open = 0;
         while open > 0 || !self.take("))") {
             let character = self.next().ok_or(ShellError::UnclosedQuote(')'))?;
             open += i32::from(character == '(') - i32::from(character == ')');

@@ -29,7 +29,8 @@ impl Usage {
     pub(super) fn read(&self, words: &[String]) -> Result<Arguments, CommandOutput> {
         let fail = |error| CommandOutput::failure(format!("{}: {error}", self.program), 2);
         let text = |word: OsString| word.to_string_lossy().into_owned();
-        let (mut parser, mut read) = (Parser::from_args(words), Arguments::default());
+        let mut parser = Parser::from_args(words);
+        let mut read = Arguments::default();
         parser.set_short_equals(false);
         while let Some(argument) = parser.next().map_err(fail)? {
             let typed = match argument {

@@ -126,7 +126,8 @@ fn split_shell_prompt(system: SystemKind, line: &str) -> Option<(&str, &str)> {
     let characters = line.char_indices().take(MAX_PROMPT_CHARS);
     let mut unquoted = characters.take_while(|(_, it)| !matches!(it, '\'' | '"'));
     unquoted.find_map(|(at, sign)| {
-        let (before, after) = (&line[..at], &line[at + sign.len_utf8()..]);
+        let before = &line[..at];
+        let after = &line[at + sign.len_utf8()..];
         if !SIGNS.contains(sign) {
             return None;
         }
@@ -243,10 +244,8 @@ fn is_invocation(system: SystemKind, text: &str) -> bool {
     let mut words = text
         .split_whitespace()
         .skip_while(|it| is_assignment(it) || *it == "sudo");
-    let (first, second) = (
-        words.next().unwrap_or_default(),
-        words.next().unwrap_or_default(),
-    );
+    let first = words.next().unwrap_or_default();
+    let second = words.next().unwrap_or_default();
     let is_argument = match program_name(system, first) {
         "etcdctl" | "etcdutl" => etcdctl::is_command(second) || second == "compact",
         "export" => is_assignment(second),

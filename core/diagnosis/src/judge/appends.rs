@@ -44,7 +44,8 @@ impl Judge<'_> {
 
     /// Checks a request that a leader sends.
     pub(super) fn replicate(&mut self, call: usize) {
-        let (of, entries) = (&self.test.calls[call], self.entries());
+        let of = &self.test.calls[call];
+        let entries = self.entries();
         if let Some(Oddity::BeforeLog { previous, .. }) = of.oddity {
             let text = format!(
                 "Node {} sent node {} entries after prevLogIndex {previous}, although its log begins at index 1, so its nextIndex for that node has fallen below 1.",
@@ -125,7 +126,8 @@ impl Judge<'_> {
             doubt.calls.push(call);
         }
         if call.is_none_or(|known| self.test.calls[known].is_obscure()) {
-            (own.is_obscure, own.has) = (true, None);
+            own.is_obscure = true;
+            own.has = None;
             own.handlers
                 .iter_mut()
                 .for_each(|handler| handler.least_log = None);
@@ -170,7 +172,8 @@ impl Judge<'_> {
     }
 
     pub(super) fn observe_log(&self, node: usize, handler: &mut Handler) {
-        let (log, items) = (&self.nodes[node].log, &self.test.items);
+        let log = &self.nodes[node].log;
+        let items = &self.test.items;
         if let Some(Request::Append { previous, last, .. }) =
             handler.call.map(|call| &self.test.calls[call].request)
         {
@@ -185,7 +188,8 @@ impl Judge<'_> {
     /// Stops following a handler, which may have stored the entries of its request although no reply says so.
     pub(super) fn abandon(&mut self, node: usize, handler: &Handler) {
         let request = handler.call.map(|call| &self.test.calls[call].request);
-        let (entries, own) = (self.entries(), &mut self.nodes[node]);
+        let entries = self.entries();
+        let own = &mut self.nodes[node];
         match request {
             Some(Request::Append {
                 last: Some(last),
@@ -278,8 +282,10 @@ impl Judge<'_> {
         previous: EntryId,
         last: Option<EntryId>,
     ) {
-        let (of, items) = (&self.test.calls[call], &self.test.items);
-        let (node, from) = (of.to, of.from);
+        let of = &self.test.calls[call];
+        let items = &self.test.items;
+        let node = of.to;
+        let from = of.from;
         let log = &self.nodes[node].log;
         let found = |index| match log.term_at(index, items) {
             Some(term) => format!("its entry {index} has term {term}"),

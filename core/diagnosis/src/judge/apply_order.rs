@@ -26,7 +26,8 @@ impl Judge<'_> {
 
     pub(super) fn check_order(&mut self, node: usize, index: Index) {
         let own = &mut self.nodes[node];
-        let (applied, snapshot) = (own.applied, own.applied_snapshot);
+        let applied = own.applied;
+        let snapshot = own.applied_snapshot;
         own.applied_snapshot.take_if(|(end, _)| *end < index);
         let next = snapshot.map(|(end, _)| end).or(applied).unwrap_or(0) + 1;
         let is_allowed = match snapshot {
@@ -86,10 +87,8 @@ impl Judge<'_> {
     /// Whether an index may come next without a recorded snapshot.
     fn may_follow(&self, node: usize, index: Index) -> bool {
         let own = &self.nodes[node];
-        let (shows_snapshots, is_obscure) = (
-            self.test.version >= 2,
-            own.is_obscure || !self.scope.majorities,
-        );
+        let shows_snapshots = self.test.version >= 2;
+        let is_obscure = own.is_obscure || !self.scope.majorities;
         let may_have_jumped = !shows_snapshots && (!own.snapshots.is_empty() || is_obscure);
         match own.applied {
             // A restart begins at the node's own snapshot, which the tester may load by itself.

@@ -6,7 +6,8 @@ use crate::trace::{Oddity, What};
 
 impl Judge<'_> {
     pub(super) fn caveats(&self) -> Vec<String> {
-        let (habits, layout) = (&self.test.habits, &self.test.layout);
+        let habits = &self.test.habits;
+        let layout = &self.test.layout;
         let mut caveats = Vec::new();
         if self.test.calls.is_empty() {
             caveats.push("No node sent a request, so there was little to check.".to_owned());
@@ -89,7 +90,8 @@ impl Judge<'_> {
     }
 
     fn caveats_on_entries(&self) -> Vec<String> {
-        let (habits, mut caveats) = (&self.test.habits, Vec::new());
+        let habits = &self.test.habits;
+        let mut caveats = Vec::new();
         if let Some(first) = habits.odd_first_index {
             caveats.push(format!(
                 "The lab seems to number its entries from {first}, so we cannot tell whether its logs and commits are right. \

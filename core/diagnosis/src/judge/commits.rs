@@ -30,10 +30,12 @@ impl Judge<'_> {
                 }
             }
         };
-        let (nodes, majority) = (self.test.nodes, self.majority());
+        let nodes = self.test.nodes;
+        let majority = self.majority();
         let arrived = &mut self.leadership(term, of.from).arrived;
         let known = arrived.entry(of.to).or_default();
-        (known.any, known.own_term) = (known.any.max(news.any), known.own_term.max(news.own_term));
+        known.any = known.any.max(news.any);
+        known.own_term = known.own_term.max(news.own_term);
         let followers = || {
             arrived
                 .iter()
@@ -250,7 +252,8 @@ impl Judge<'_> {
         }
         let own = &mut self.nodes[node];
         own.applied_command = command;
-        (own.applied, own.most_applied) = (Some(index), own.most_applied.max(index));
+        own.applied = Some(index);
+        own.most_applied = own.most_applied.max(index);
     }
 
     /// Whether a recent leader may have committed this command, or has told the node so. That can differ from the first

@@ -34,7 +34,8 @@ impl<'a> Compaction<'a> {
         let dummy = self.dummy.filter(|id| self.removed.first() != Some(id))?;
         (0..MAX_ITEM_NUMBERS).find_map(|place| {
             let number = |id: &ItemId| items[*id as usize].numbers[place].map(Index::from);
-            let (end, next) = (number(&dummy)?, number(self.kept.first()?)?);
+            let end = number(&dummy)?;
+            let next = number(self.kept.first()?)?;
             let first = next - self.removed.len() as Index;
             let is_index = (first..)
                 .zip(self.removed)
@@ -48,7 +49,8 @@ impl<'a> Compaction<'a> {
 impl Judge<'_> {
     /// Checks what a save removes from the front of a log. Call it before the save is applied to the node's log.
     pub(super) fn check_compaction(&mut self, node: usize, number: usize) {
-        let (own, save) = (&self.nodes[node], &self.test.saves[number]);
+        let own = &self.nodes[node];
+        let save = &self.test.saves[number];
         let old = &own.log.items;
         let list = self
             .test

@@ -149,7 +149,8 @@ impl Judge<'_> {
 
     pub(super) fn answer_candidate(&mut self, call: usize, handler: &Handler, reply: Reply) {
         let of = &self.test.calls[call];
-        let (node, candidate) = (of.to, of.from);
+        let node = of.to;
+        let candidate = of.from;
         let was_granted = matches!(self.answers.get(&call), Some(Answer::Vote(true)));
         self.answers.insert(
             call,
@@ -230,7 +231,8 @@ impl Judge<'_> {
 
     /// Checks a node that sends a request as the leader of a term.
     pub(super) fn lead(&mut self, node: usize, term: Term) {
-        let (line, leader) = (self.line, self.reign(term).leader);
+        let line = self.line;
+        let leader = self.reign(term).leader;
         if self.has_led(node, term) {
             return;
         }

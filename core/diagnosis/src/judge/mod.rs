@@ -65,7 +65,8 @@ impl<'a> Judge<'a> {
 
     pub(crate) fn take(&mut self, event: &Event) {
         let node = event.node;
-        (self.line, self.at_us) = (event.line, event.at_us);
+        self.line = event.line;
+        self.at_us = event.at_us;
         match event.what {
             What::Start => {
                 if self.nodes[node].is_up {
@@ -194,9 +195,13 @@ impl<'a> Judge<'a> {
         if has_own_log {
             own.has = None;
         }
-        (own.stated, own.before_crash) = (own.durable, own.durable);
-        (own.is_up, own.has_saved_in_this_life) = (false, false);
-        (own.active_in, own.applied, own.vote_doubt) = (None, None, None);
+        own.stated = own.durable;
+        own.before_crash = own.durable;
+        own.is_up = false;
+        own.has_saved_in_this_life = false;
+        own.active_in = None;
+        own.applied = None;
+        own.vote_doubt = None;
         let as_leader = if own.stood_in.is_empty() {
             0
         } else {

@@ -15,7 +15,8 @@ impl Judge<'_> {
             let departures: BTreeSet<_> = of.departures.iter().map(key).collect();
             (departures, of.violation.as_ref().map(|first| first.line))
         };
-        let (own, mut common) = (findings(&self.verdict), self.reading);
+        let own = findings(&self.verdict);
+        let mut common = self.reading;
         for &other in readings.iter().skip(1) {
             let theirs = findings(&judge_by(other));
             if theirs == own {

@@ -18,13 +18,16 @@ const MAX_DOUBTS: usize = 16;
 
 impl Judge<'_> {
     pub(super) fn save_log(&mut self, node: usize, number: usize) {
-        let (layout, items) = (&self.test.layout, &self.test.items);
+        let layout = &self.test.layout;
+        let items = &self.test.items;
         let earlier_calls = std::mem::take(&mut self.nodes[node].mismatches);
         let is_first_save = self.nodes[node].life > 0 && !self.nodes[node].has_saved_in_this_life;
         let may_have_compacted =
             self.nodes[node].most_applied > 0 || !self.nodes[node].snapshots.is_empty();
         let Node { log, stood_in, .. } = &mut self.nodes[node];
-        let (old_first, old_covered, was_known) = (log.first, log.covered, log.is_known);
+        let old_first = log.first;
+        let old_covered = log.covered;
+        let was_known = log.is_known;
         let change = layout
             .log
             .and_then(|place| self.test.saves[number].change(place, &mut log.items));
@@ -43,7 +46,8 @@ impl Judge<'_> {
         let head = log.items.first().map(|id| &items[*id as usize]);
         let has_dummy =
             start == 0 || layout.has_dummy || start > 1 && head.is_some_and(|item| !is_entry(item));
-        (log.first, log.covered) = (start, start - Index::from(!has_dummy));
+        log.first = start;
+        log.covered = start - Index::from(!has_dummy);
         // A lab may have compacted all of its log, and have saved the index only within the snapshot.
         let is_own_later_entry = |item: Item| {
             item.term.is_some_and(|term| {
@@ -114,7 +118,8 @@ impl Judge<'_> {
 
     /// The saved entry at an index, if no leader has it there or after that entry.
     fn misplaced(&self, node: usize, index: Index) -> Option<EntryId> {
-        let (own, items) = (&self.nodes[node], &self.test.items);
+        let own = &self.nodes[node];
+        let items = &self.test.items;
         let item = own.log.item(index, items).filter(|_| !own.is_obscure)?;
         let entry = EntryId {
             term: item.term?,
@@ -170,7 +175,8 @@ impl Judge<'_> {
         else {
             return;
         };
-        let (log, items) = (&self.nodes[node].log, &self.test.items);
+        let log = &self.nodes[node].log;
+        let items = &self.test.items;
         let known = self.entries().get(entry).filter(|of| {
             log.item(entry.index, items)
                 .is_some_and(|item| item.command == of.command)
@@ -227,7 +233,8 @@ impl Judge<'_> {
 
     /// Whether a request allows a follower to delete an entry.
     fn conflicts(&self, node: usize, call: &Call, lost: EntryId, doubt: &LogDoubt) -> bool {
-        let (entries, log) = (self.entries(), &self.nodes[node].log);
+        let entries = self.entries();
+        let log = &self.nodes[node].log;
         let Request::Append {
             term,
             previous,
@@ -258,7 +265,8 @@ impl Judge<'_> {
 
     fn settle_lost(&mut self, node: usize, doubt: &LogDoubt) {
         let own = &self.nodes[node];
-        let (requests, covered) = (self.requests(doubt), own.log.covered);
+        let requests = self.requests(doubt);
+        let covered = own.log.covered;
         // Some labs install a snapshot only after the handler has ended.
         let installed = own
             .snapshots

@@ -111,8 +111,9 @@ pub(crate) struct Judge<'a> {
 
 impl<'a> Judge<'a> {
     pub(super) fn new(test: &'a Test, reading: Interpretation) -> Self {
-        let (habits, mut sent_commands, mut places) =
-            (&test.habits, BTreeMap::new(), BTreeSet::new());
+        let habits = &test.habits;
+        let mut sent_commands = BTreeMap::new();
+        let mut places = BTreeSet::new();
         for (id, known) in test.entries.all() {
             let highest: &mut Index = sent_commands.entry(known.command).or_default();
             *highest = id.index.max(*highest);

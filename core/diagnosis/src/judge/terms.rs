@@ -57,7 +57,9 @@ impl Judge<'_> {
 
     pub(super) fn check_terms_of_reply(&mut self, call: usize, handler: &Handler, reply: Reply) {
         let of = &self.test.calls[call];
-        let (node, from, name) = (of.to, of.from, of.request.name());
+        let node = of.to;
+        let from = of.from;
+        let name = of.request.name();
         let accepted = of
             .request
             .term()
@@ -125,7 +127,8 @@ impl Judge<'_> {
     }
 
     pub(super) fn save_term_and_vote(&mut self, node: usize, number: usize) {
-        let (save, reading) = (&self.test.saves[number], self.reading);
+        let save = &self.test.saves[number];
+        let reading = self.reading;
         let Some(place) = reading.term else {
             return;
         };
@@ -263,14 +266,12 @@ impl Judge<'_> {
         else {
             return;
         };
-        let (term, whom) = (
-            doubt.term,
-            if vote.candidate == node {
-                "itself".to_owned()
-            } else {
-                format!("node {}", vote.candidate)
-            },
-        );
+        let term = doubt.term;
+        let whom = if vote.candidate == node {
+            "itself".to_owned()
+        } else {
+            format!("node {}", vote.candidate)
+        };
         if !doubt.was_dropped {
             own.votes.insert(
                 term,

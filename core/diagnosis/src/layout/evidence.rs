@@ -34,7 +34,8 @@ pub(super) fn saves(test: &Test) -> impl Iterator<Item = (usize, &Save)> {
 pub(super) fn acts(tests: &[Test]) -> Vec<Act<'_>> {
     let mut acts = Vec::new();
     for (number, test) in tests.iter().enumerate() {
-        let (mut latest, mut seen) = (vec![None; test.nodes], BTreeSet::new());
+        let mut latest = vec![None; test.nodes];
+        let mut seen = BTreeSet::new();
         for event in &test.events {
             let call = match event.what {
                 What::Save { number: save } => {

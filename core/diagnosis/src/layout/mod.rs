@@ -36,7 +36,8 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
         };
         test.layout.readings = offsets.into_iter().flat_map(with_offset).collect();
         test.layout.names.clone_from(&givens.names);
-        (test.layout.term, test.layout.vote) = (of_saves[0].term, of_saves[0].vote);
+        test.layout.term = of_saves[0].term;
+        test.layout.vote = of_saves[0].vote;
         (test.layout.first_indexes, test.layout.has_dummy) =
             log::first_indexes(test, givens.names.len(), givens.snapshot_index);
     }
@@ -44,7 +45,8 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
 
 /// The readings that fit the saves of a trace. There is always at least one.
 fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Interpretation> {
-    let (acts, places) = (evidence::acts(tests), givens.names.len());
+    let acts = evidence::acts(tests);
+    let places = givens.names.len();
     let terms = match givens.term {
         Told::Nothing => term::term_places(tests, &acts, places),
         Told::Absent => Vec::new(),

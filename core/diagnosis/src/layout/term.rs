@@ -63,9 +63,11 @@ pub(super) fn term_places(tests: &[Test], acts: &[Act<'_>], places: usize) -> Ve
 /// Whether a place nearly always holds the highest term that the node has seen, or the next. This recognises the term of a
 /// lab that saves too rarely.
 fn follows_terms(tests: &[Test], place: usize) -> bool {
-    let (mut fits, mut all) = (0, 0);
+    let mut fits = 0;
+    let mut all = 0;
     for test in tests {
-        let (mut seen, mut replied) = (vec![None; test.nodes], vec![None; test.calls.len()]);
+        let mut seen = vec![None; test.nodes];
+        let mut replied = vec![None; test.calls.len()];
         for event in &test.events {
             let term = match event.what {
                 What::Send { call } | What::Receive { call: Some(call) } => {

@@ -181,7 +181,8 @@ impl<'a> Votes<'a> {
     }
 
     fn is_plausible(&self, fit: &Fit) -> bool {
-        let (column, all) = (&self.columns[&fit.place], self.votes.len());
+        let column = &self.columns[&fit.place];
+        let all = self.votes.len();
         let nodes = self
             .tests
             .iter()
@@ -245,7 +246,9 @@ impl<'a> Votes<'a> {
         let has_rival = best.is_some_and(|fit| fit.names_nodes);
         let may_encode = |(&place, column): (&usize, &Column)| {
             let mut codes = BTreeMap::new();
-            let (mut count, mut by_candidate, mut by_term) = (0, 0, 0);
+            let mut count = 0;
+            let mut by_candidate = 0;
+            let mut by_term = 0;
             for (vote, term, value) in self.announced(place) {
                 let code = *codes.entry(vote).or_insert(value);
                 count += 1;

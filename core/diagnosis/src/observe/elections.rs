@@ -47,7 +47,9 @@ struct Node {
 impl Node {
     fn calm(&mut self, event: Event, nodes: usize) {
         self.end_candidacy(nodes);
-        (self.calmed, self.refusals, self.is_leader) = (Some(event), None, false);
+        self.calmed = Some(event);
+        self.refusals = None;
+        self.is_leader = false;
     }
 
     fn end_candidacy(&mut self, nodes: usize) {
@@ -112,7 +114,8 @@ impl Node {
             Request::Vote { term, .. }
                 if Some(term) > self.refused_in.max(self.stood_in) && reply.term <= Some(term) =>
             {
-                (self.refused_in, self.is_leader) = (Some(term), false);
+                self.refused_in = Some(term);
+                self.is_leader = false;
                 Streak::extend(&mut self.refusals, event);
             }
             _ if followed_term(call, reply).is_some() => self.calm(event, nodes),
@@ -147,7 +150,8 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
         let text = "No node sent a single request, so there never was an election.";
         return notes.add(strength, first, causes::NO_ELECTION, text.to_owned());
     }
-    let (mut nodes, mut contest) = (vec![Node::default(); count], Contest::default());
+    let mut nodes = vec![Node::default(); count];
+    let mut contest = Contest::default();
     for (event, step) in run.steps() {
         let node = &mut nodes[event.node];
         match step {
@@ -260,11 +264,10 @@ fn report_silence(run: &Run<'_>, node: &Node, notes: &mut Notes) -> bool {
     if quiet_us < QUIET_US {
         return false;
     }
-    let (strength, time) = (
-        Strong.only_if(quiet_us >= STUCK_US),
-        duration(run.since(&calmed)),
-    );
-    let (id, line) = (calmed.node, calmed.line);
+    let strength = Strong.only_if(quiet_us >= STUCK_US);
+    let time = duration(run.since(&calmed));
+    let id = calmed.node;
+    let line = calmed.line;
     if let Some(Streak { first, count, .. }) = node.refusals.filter(|of| of.count >= MANY_TERMS / 2)
     {
         let text = format!(
@@ -318,7 +321,8 @@ fn report_contest(run: &Run<'_>, contest: &Contest, is_explained: bool, notes: &
         duration(run.leaderless_us()),
         since.line
     );
-    let (rivals, others) = (contest.refused_by_rivals, contest.refused_by_others);
+    let rivals = contest.refused_by_rivals;
+    let others = contest.refused_by_others;
     match contest.terms {
         Some(Streak { first, count, .. })
             if count >= MANY_TERMS / 2

@@ -51,7 +51,8 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
             What::Reply {
                 call: Some(call), ..
             } => {
-                (life.unanswered, life.replied) = (None, Some(*event));
+                life.unanswered = None;
+                life.replied = Some(*event);
                 if let Some(begun) = life.open.remove(&call)
                     && between(&begun, event) > slowest.map_or(SLOW_US, |(us, _)| us)
                     && run.since(event) < RECENT_US

@@ -76,7 +76,8 @@ fn missing_fields(run: &Run<'_>, notes: &mut Notes) {
 }
 
 fn reused_replies(run: &Run<'_>, notes: &mut Notes) {
-    let (mut reused, mut has_refusal) = (None, false);
+    let mut reused = None;
+    let mut has_refusal = false;
     let mut was_accepted = vec![false; run.test.nodes];
     for (event, step) in run.steps() {
         match step {
@@ -129,13 +130,16 @@ struct Link {
 
 fn traffic(run: &Run<'_>, notes: &mut Notes) {
     let mut links = vec![Link::default(); run.test.nodes.pow(2)];
-    let (mut longest, mut resent) = (None::<(Streak, usize)>, None::<(Event, usize, Index)>);
-    let (mut new, mut again): (Index, Index) = (0, 0);
+    let mut longest = None::<(Streak, usize)>;
+    let mut resent = None::<(Event, usize, Index)>;
+    let mut new: Index = 0;
+    let mut again: Index = 0;
     for (event, step) in run.steps() {
         let (Step::Send(call) | Step::Arrive(call, _)) = step else {
             continue;
         };
-        let (link, term) = (&mut links[run.link(call)], call.request.term());
+        let link = &mut links[run.link(call)];
+        let term = call.request.term();
         if term < link.term || !matches!(call.request, Request::Append { .. }) {
             continue;
         }
@@ -155,7 +159,8 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             continue;
         }
         if last > previous || link.news != span(call) {
-            (link.idle, link.news) = (None, span(call));
+            link.idle = None;
+            link.news = span(call);
         }
         Streak::extend(&mut link.idle, event);
         if let Some(idle) = link
@@ -165,17 +170,16 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             longest = Some((idle, call.to));
         }
         let repeated = (last.min(link.acknowledged) - previous).max(0);
-        (new, again) = (
-            new + (last - link.sent.max(previous)).max(0),
-            again + repeated,
-        );
+        new = new + (last - link.sent.max(previous)).max(0);
+        again = again + repeated;
         link.sent = link.sent.max(last);
         if repeated > 0 {
             resent.get_or_insert((event, call.to, previous + 1));
         }
     }
     // Only these tests count, so the traffic does not explain the failure of another one unless it is extreme.
-    let (counts_calls, counts_bytes) = (run.is_about("Count"), run.is_about("Bytes"));
+    let counts_calls = run.is_about("Count");
+    let counts_bytes = run.is_about("Bytes");
     let may_count = counts_calls || counts_bytes || run.test.name.is_none();
     if let Some((Streak { first, last, count }, to)) =
         longest.filter(|(idle, _)| idle.count >= if may_count { 8 } else { 200 })
@@ -222,7 +226,8 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
 
 /// Reports entries that travel twice, which cost bytes even if their acknowledgements had not yet arrived.
 fn overlaps(run: &Run<'_>, notes: &mut Notes) {
-    let (mut sent, mut repeats) = (vec![0; run.test.nodes], None);
+    let mut sent = vec![0; run.test.nodes];
+    let mut repeats = None;
     let mut all = 0;
     for (event, step) in run.steps() {
         if let Step::Send(call) = step

@@ -43,7 +43,8 @@ impl Test {
         if self.outcome() == Outcome::Passed {
             return Vec::new();
         }
-        let (run, mut notes) = (Run::of(self, self.outcome().is_failure()), Notes::default());
+        let run = Run::of(self, self.outcome().is_failure());
+        let mut notes = Notes::default();
         handlers::observe(&run, &mut notes);
         starts::observe(&run, &mut notes);
         messages::observe(&run, &mut notes);

@@ -61,7 +61,8 @@ impl Reign {
     fn acknowledge(&mut self, run: &Run<'_>, call: &Call, last: EntryId, event: Event) {
         let (matched, starved) = &mut self.followers[call.to];
         if last.index > *matched {
-            (*matched, *starved) = (last.index, None);
+            *matched = last.index;
+            *starved = None;
         } else if *matched < self.last {
             Streak::extend(starved, event);
         }
@@ -81,7 +82,8 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     if run.is_about("Election") || !run.test.habits.other_rpcs.is_empty() {
         return;
     }
-    let (mut nodes, mut reign) = (vec![Node::default(); run.test.nodes], Reign::default());
+    let mut nodes = vec![Node::default(); run.test.nodes];
+    let mut reign = Reign::default();
     let hides_snapshots = run.test.version < 2;
     for (event, step) in run.steps() {
         let node = &mut nodes[event.node];
@@ -115,7 +117,9 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
                     );
                     notes.add(Moderate, &event, causes::LATE_SNAPSHOT, text);
                 }
-                (node.applied, node.told, node.may_have_snapshot) = (index, None, false);
+                node.applied = index;
+                node.told = None;
+                node.may_have_snapshot = false;
                 reign.commit(index);
             }
             Step::Send(call) => {
@@ -150,8 +154,8 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
                     node.learn(commit.min(last.index), event);
                 }
                 Request::Snapshot { last, .. } if followed_term(call, reply).is_some() => {
-                    (node.installed, node.may_have_snapshot) =
-                        (last.map(|entry| entry.index), hides_snapshots);
+                    node.installed = last.map(|entry| entry.index);
+                    node.may_have_snapshot = hides_snapshots;
                 }
                 _ => {}
             },

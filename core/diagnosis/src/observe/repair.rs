@@ -62,8 +62,10 @@ impl Link {
         if previous < descent.to {
             descent.single_steps += usize::from(previous + 1 == descent.to);
             descent.steps.count += 1;
-            (descent.to, descent.steps.last) = (previous, event);
-            (self.repeats, self.highest) = (None, previous);
+            descent.to = previous;
+            descent.steps.last = event;
+            self.repeats = None;
+            self.highest = previous;
         }
         self.highest = self.highest.max(previous);
         self.has_advanced |= self.rejected_end == Some(previous);
@@ -82,12 +84,14 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     let nodes = run.test.nodes;
     let mut links = vec![Link::default(); nodes * nodes];
     // For each follower, across leaders: its slowest repair, and its rejections since it last accepted a request.
-    let (mut slowest, mut behind) = (vec![None::<Descent>; nodes], vec![None::<Streak>; nodes]);
+    let mut slowest = vec![None::<Descent>; nodes];
+    let mut behind = vec![None::<Streak>; nodes];
     for (event, step) in run.steps() {
         let Step::Arrive(call, reply) = step else {
             continue;
         };
-        let (link, term) = (&mut links[run.link(call)], call.request.term());
+        let link = &mut links[run.link(call)];
+        let term = call.request.term();
         if term > link.term {
             *link = Link {
                 term,

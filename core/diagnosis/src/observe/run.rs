@@ -75,7 +75,8 @@ impl<'a> Run<'a> {
                 }
                 round.1 = round.1.with(call.to).with(call.from);
                 if run.is_majority(round.1) {
-                    (last_led, round.1) = (Some(event), Nodes::default());
+                    last_led = Some(event);
+                    round.1 = Nodes::default();
                 }
             }
         }
@@ -149,7 +150,8 @@ impl<'a> Run<'a> {
 
 /// The position at which the tester begins to stop all nodes, as some harnesses do after each test.
 fn shutdown_of(test: &Test) -> usize {
-    let (mut is_up, mut first) = (vec![false; test.nodes], None::<usize>);
+    let mut is_up = vec![false; test.nodes];
+    let mut first = None::<usize>;
     for (position, event) in test.events.iter().enumerate() {
         match event.what {
             What::Start => (is_up[event.node], first) = (true, None),

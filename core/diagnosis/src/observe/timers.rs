@@ -43,11 +43,11 @@ impl Elections {
 
 pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     let count = run.test.nodes;
-    let (mut nodes, mut sent) = (
-        vec![Node::default(); count],
-        vec![None::<Event>; count * count],
-    );
-    let (mut hasty, mut neglected, mut reigns) = (Elections::default(), Elections::default(), 0);
+    let mut nodes = vec![Node::default(); count];
+    let mut sent = vec![None::<Event>; count * count];
+    let mut hasty = Elections::default();
+    let mut neglected = Elections::default();
+    let mut reigns = 0;
     for (event, step) in run.steps() {
         let node = &mut nodes[event.node];
         match step {
@@ -59,7 +59,8 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
                     sent[run.link(call)] = Some(event);
                 }
                 Request::Vote { term, .. } if Some(term) > node.stood_in => {
-                    (node.stood_in, node.term) = (Some(term), node.term.max(Some(term)));
+                    node.stood_in = Some(term);
+                    node.term = node.term.max(Some(term));
                     let deposed = node.leader.filter(|(_, led)| led + 1 == term);
                     let Some(((leader, led), heard)) = deposed.zip(node.heard) else {
                         continue;

@@ -224,7 +224,8 @@ impl FieldNames {
 
     /// The meaning of a name. Of two names with the same meaning, the one with the lower rank counts.
     pub(super) fn meaning(&self, shape: Shape, name: &str) -> Option<(Field, u8)> {
-        let (simple, fields) = (simplified(name), shape.fields().0);
+        let simple = simplified(name);
+        let fields = shape.fields().0;
         let rank = |field: Field| {
             let (_, own, others) = SPELLINGS[field as usize];
             if self
@@ -285,7 +286,9 @@ impl Vocabulary {
     /// # Errors
     /// Another field may be one of them. The error has the line and the reason.
     pub(super) fn missing(&self) -> Result<BTreeSet<&'static str>, (u32, String)> {
-        let (mut missing, mut doubts, mut line) = (BTreeSet::new(), Vec::new(), None);
+        let mut missing = BTreeSet::new();
+        let mut doubts = Vec::new();
+        let mut line = None;
         for (shape, seen) in &self.seen {
             let (fields, needed) = shape.fields();
             let is_unclear = |(name, meaning): &(&String, &Option<_>)| {
@@ -326,7 +329,8 @@ impl Vocabulary {
 
 /// Says which fields of an object were not found, and which flags may name them.
 fn doubt(shape: Shape, absent: &[Field], unclear: &[&str]) -> String {
-    let (mut free, mut guesses) = (unclear.to_vec(), BTreeMap::new());
+    let mut free = unclear.to_vec();
+    let mut guesses = BTreeMap::new();
     // Each round may leave a single candidate for a field that had several.
     for &field in absent.iter().cycle().take(absent.len().pow(2)) {
         let is_only_choice = absent.len() == 1 && unclear.len() == 1;

@@ -149,10 +149,8 @@ impl Messages {
         names: &mut Vocabulary,
         test: &mut Test,
     ) -> Result<(Request, Option<Oddity>), String> {
-        let (simple, object) = (
-            simplified(rpc),
-            args.and_then(Object::of).unwrap_or(Object(Vec::new())),
-        );
+        let simple = simplified(rpc);
+        let object = args.and_then(Object::of).unwrap_or(Object(Vec::new()));
         let shape = shape_of(&simple, &object, names);
         let fields = match shape {
             Some(known) => Fields::of(object, known, names, line),
@@ -364,8 +362,10 @@ impl Messages {
     /// stay unknown, because they may mean yes too.
     pub(super) fn decode_results(&self, test: &mut Test) {
         for name in ["RequestVote", "AppendEntries"] {
-            let (mut counts, mut latest) = (BTreeMap::<CommandId, usize>::new(), Term::MIN);
-            let (mut replies, mut voters) = (Vec::new(), BTreeSet::new());
+            let mut counts = BTreeMap::<CommandId, usize>::new();
+            let mut latest = Term::MIN;
+            let mut replies = Vec::new();
+            let mut voters = BTreeSet::new();
             for &(position, code) in &self.codes {
                 let event = test.events[position];
                 let What::Reply {
@@ -375,7 +375,8 @@ impl Messages {
                 else {
                     continue;
                 };
-                let (request, line) = (&test.calls[call].request, event.line);
+                let request = &test.calls[call].request;
+                let line = event.line;
                 latest = latest.max(request.term().max(reply.term).unwrap_or(latest));
                 let must_accept = match *request {
                     _ if request.name() != name => continue,

@@ -296,7 +296,8 @@ impl Reader {
         {
             messages.decode_results(&mut test);
             test.habits.has_unclear_commands = messages.items.has_unclear_commands;
-            (test.items, test.commands) = (messages.items.all, messages.items.commands);
+            test.items = messages.items.all;
+            test.commands = messages.items.commands;
             test.events.shrink_to_fit();
             self.tests.push(test);
         }
@@ -320,18 +321,14 @@ impl Reader {
         let id = || line.id.ok_or_else(|| needs("id"));
         let call = line.id.and_then(|of| calls_by_id.get(&of).copied());
         // A request reaches only the node to which it was sent, and its reply only the caller.
-        let (incoming, outgoing) = (
-            call.filter(|at| test.calls[*at].to == node),
-            call.filter(|at| test.calls[*at].from == node),
-        );
+        let incoming = call.filter(|at| test.calls[*at].to == node);
+        let outgoing = call.filter(|at| test.calls[*at].from == node);
         let what = match &*line.ev {
             "start" => What::Start,
             "crash" => What::Crash,
             "send" => {
-                let (to, rpc) = (
-                    node_in("to", line.to)?,
-                    line.rpc.as_deref().ok_or_else(|| needs("rpc"))?,
-                );
+                let to = node_in("to", line.to)?;
+                let rpc = line.rpc.as_deref().ok_or_else(|| needs("rpc"))?;
                 calls_by_id.insert(id()?, test.calls.len());
                 let (request, oddity) =
                     messages.request((rpc, line.args), self.lines, &mut self.names, test)?;

@@ -21,7 +21,8 @@ impl Numbering {
         given: Option<Index>,
         test: &mut Test,
     ) -> bool {
-        let (habits, entries) = (&mut test.habits, &test.entries);
+        let habits = &mut test.habits;
+        let entries = &test.entries;
         let is_dummy = first.term.is_some_and(|term| term < habits.first_term);
         let index = previous.index + 1 + Index::from(is_dummy);
         if let Some(told) = given {

@@ -44,7 +44,8 @@ pub(super) fn is_compact(value: &RawValue) -> bool {
 
 /// Joins a list of bare commands and an equally long list of their terms into a list of entries.
 pub(super) fn zip(commands: &RawValue, terms: &RawValue) -> Option<Box<RawValue>> {
-    let (left, right) = (json::list(commands)?, json::list(terms)?);
+    let left = json::list(commands)?;
+    let right = json::list(terms)?;
     if left.len() != right.len() || left.iter().any(|of| of.get().starts_with('{')) {
         return None;
     }
@@ -131,7 +132,8 @@ impl Sent {
         items: &Items,
         entries: &mut Entries,
     ) -> Result<(Option<EntryId>, Option<EntryId>), String> {
-        let ((mut index, mut before), mut contradiction) = (previous, None);
+        let (mut index, mut before) = previous;
+        let mut contradiction = None;
         for part in parts {
             // Usually, an earlier request has placed all but the last few.
             let is_placed = |at: &usize| {

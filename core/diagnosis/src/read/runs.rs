@@ -21,7 +21,8 @@ impl<T> Runs<T> {
             self.waiting
                 .extend(draft.take().map(|it| (self.current, it)));
             *draft = self.waiting.remove(&run);
-            (self.current, self.is_shared) = (run, true);
+            self.current = run;
+            self.is_shared = true;
         }
     }
 

@@ -84,7 +84,8 @@ pub(super) fn narrate_vote_arrival(
     before: &Frame,
     after: &Frame,
 ) -> Option<Sentence> {
-    let (was, is) = (before.node(packet.to)?, after.node(packet.to)?);
+    let was = before.node(packet.to)?;
+    let is = after.node(packet.to)?;
     if packet.kind != MessageKind::VoteResponse || was.votes.len() == is.votes.len() {
         return None;
     }

@@ -157,8 +157,9 @@ impl Episode {
         self.failures.observe(node, fact, frame);
         match *fact {
             Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
-                (self.terms, self.elections, self.term) =
-                    (self.terms + 1, self.elections + 1, term);
+                self.terms = self.terms + 1;
+                self.elections = self.elections + 1;
+                self.term = term;
                 self.before_candidacy = frame.events - 1;
             }
             Fact::TimedOut if frame.nodes[node.index()].machine.clock_ppm > 0 => {
@@ -200,7 +201,8 @@ impl Episode {
         requests: &Requests,
         frame: &Frame,
     ) -> Vec<Finding> {
-        let (fates, mut answers) = (requests.fates(frame), requests.answers(frame));
+        let fates = requests.fates(frame);
+        let mut answers = requests.answers(frame);
         let Some(leader) = working_leader(frame) else {
             return self.findings_without_leader(fates, answers, frame);
         };

@@ -33,7 +33,8 @@ impl FailedElections {
             Fact::Voted { term, .. } | Fact::VotedForItself { term }
                 if term > self.last_split_term && split_vote(frame, term).is_some() =>
             {
-                (self.split_terms, self.last_split_term) = (self.split_terms + 1, term);
+                self.split_terms = self.split_terms + 1;
+                self.last_split_term = term;
             }
             _ => {}
         }

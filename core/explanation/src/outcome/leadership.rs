@@ -71,7 +71,8 @@ impl Leadership {
             return;
         }
         if former.is_some() {
-            (self.lost_at, self.inherited) = (frame.at, self.commit);
+            self.lost_at = frame.at;
+            self.inherited = self.commit;
         }
         self.gained_at = frame.at;
     }

@@ -436,7 +436,8 @@ impl Outcomes {
         {
             findings.retain(|finding| !matches!(finding, Finding::Deposed { .. }));
         }
-        (self.stage, self.repair.is_under_way) = (stage, false);
+        self.stage = stage;
+        self.repair.is_under_way = false;
         if !findings.is_empty() {
             if self.leadership.system != SystemKind::Redis
                 && !findings.iter().any(Finding::is_about_request)

@@ -153,7 +153,8 @@ impl RedisWrites {
     pub(super) fn fates(&self, primary: Option<NodeId>, frame: &Frame) -> Vec<Finding> {
         let mut groups: Vec<(Vec<Subject>, RedisFate)> = Vec::new();
         for write in &self.writes {
-            let (subject, fate) = (Subject::of_entry(&write.entry), write.fate(primary, frame));
+            let subject = Subject::of_entry(&write.entry);
+            let fate = write.fate(primary, frame);
             if write.told.as_ref().is_some_and(|told| {
                 *told == fate
                     || matches!((told, &fate), (RedisFate::Copied(_), RedisFate::Copied(_)))

@@ -78,7 +78,8 @@ impl Requests {
                 {
                     let write = self.follow(subject, false);
                     write.clients.push(*client);
-                    (write.waits_at, write.known) = (Some(node.node), None);
+                    write.waits_at = Some(node.node);
+                    write.known = None;
                 }
             }
             Fact::Committed { .. } if node.leader == Some(node.node) => {
@@ -153,11 +154,9 @@ impl Requests {
         let Some((_, is_read)) = self.waiting.extract_if(.., |(of, _)| *of == client).next() else {
             return;
         };
-        let (node, id, is_missing) = (
-            event.node(),
-            EventId(frame.events - 1),
-            matches!(reply, Reply::Missing(_)),
-        );
+        let node = event.node();
+        let id = EventId(frame.events - 1);
+        let is_missing = matches!(reply, Reply::Missing(_));
         if let Some(place) = self
             .writes
             .iter()
@@ -340,7 +339,8 @@ impl Requests {
                     .iter_mut()
                     .filter(|write| subjects.contains(&write.subject))
                 {
-                    (write.known, write.discarded) = (Some(fate.clone()), BTreeSet::new());
+                    write.known = Some(fate.clone());
+                    write.discarded = BTreeSet::new();
                 }
             }
         }

@@ -105,7 +105,8 @@ fn members(frame: &Frame, leader: &NodeFrame) -> Vec<NodeId> {
 
 /// Whether a leader has committed all that it can, and has told every member that it reaches.
 fn has_finished(frame: &Frame, leader: &NodeFrame) -> bool {
-    let (last, configuration) = (leader.last_index(), &leader.configuration);
+    let last = leader.last_index();
+    let configuration = &leader.configuration;
     // Entries of earlier terms wait for the next write.
     let has_committed = leader.commit == last || leader.term_at(last) != Some(leader.term);
     has_committed

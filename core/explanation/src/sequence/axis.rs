@@ -150,7 +150,8 @@ impl Axis {
         point.room = (point.room.0.max(room.0), point.room.1.max(room.1));
         point.busy_until = point.busy_until.max(due);
         for later in index.max(1)..self.points.len() {
-            let (before, at) = (self.points[later - 1], self.points[later].at);
+            let before = self.points[later - 1];
+            let at = self.points[later].at;
             let (reached, waited) = self.after(&before, at);
             let least = before.x.elastic + waited.map_or(GAPS_EM.start, |_| 0.0);
             let moved = &mut self.points[later];

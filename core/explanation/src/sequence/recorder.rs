@@ -198,7 +198,8 @@ impl Recorder {
         match self.step {
             Some((step, known)) if known == trigger && !is_request => Step { node, ..step },
             _ => {
-                let (first, at) = (id.0, event.at);
+                let first = id.0;
+                let at = event.at;
                 self.step = Some((Step { first, at, node }, trigger));
                 self.hidden_trigger = None;
                 Step { first, at, node }
@@ -300,7 +301,8 @@ impl Recorder {
 
     fn end_arrow(&mut self, step: Step, event: u64, sent: u64, room: (f64, f64), is_lost: bool) {
         if let Some(arrow) = self.chart().arrows.get_mut(&sent) {
-            (arrow.end, arrow.is_lost) = (Some(event), is_lost);
+            arrow.end = Some(event);
+            arrow.is_lost = is_lost;
             self.place(step, event, room, 0);
         }
     }
@@ -523,14 +525,16 @@ impl Recorder {
     }
 
     fn call(&mut self, step: Step, event: u64, message: &ServiceMessage) {
-        let (node, service) = (Party::Node(step.node), Party::Service(message.service));
+        let node = Party::Node(step.node);
+        let service = Party::Service(message.service);
         let (from, to) = if message.is_reply {
             (service, node)
         } else {
             (node, service)
         };
         let name = MessageLine::parse(&message.line).map(|line| Rc::from(line.body.kind));
-        let (sent_at, arrives_at) = (step.at, message.arrives_at);
+        let sent_at = step.at;
+        let arrives_at = message.arrives_at;
         self.place(step, event, NO_ROOM, arrives_at);
         if name.is_some() {
             self.note(step, event, from, Remark::Sends(name.clone(), None, 0));

@@ -32,7 +32,8 @@ pub(crate) fn beginning_with(trace: &Trace, event: &Event, before: &Frame) -> Ve
         })?;
         let term = before.node(leader)?.term;
         let risen = before.progress_of(leader).iter().filter_map(|was| {
-            let (from, known) = (was.peer(), was.match_index());
+            let from = was.peer();
+            let known = was.match_index();
             // The leader forgets a member in the very step that commits its removal.
             let reached = match peers.iter().find(|is| is.peer() == from) {
                 Some(is) => is.match_index(),

@@ -68,7 +68,8 @@ pub fn previous_stop(run: &Run, by: StepBy, events: u64) -> Result<Option<EventI
 /// The time up to which a step looks for a stop: beyond every timer that runs and every message that is under way.
 #[must_use]
 pub fn horizon(run: &Run) -> Micros {
-    let (frame, now) = (run.frame(), run.now());
+    let frame = run.frame();
+    let now = run.now();
     let elections = frame
         .nodes
         .iter()

@@ -78,7 +78,8 @@ impl Change<'_> {
 
     /// How a server of ZooKeeper passes on, commits or applies a change.
     fn broadcast(&self) -> Vec<Highlight> {
-        let (was, is) = (self.was, self.is);
+        let was = self.was;
+        let is = self.is;
         if let Some(request) = self.request() {
             let forwarded = self
                 .sent()

@@ -128,7 +128,8 @@ impl Change<'_> {
     }
 
     fn crash(&self) -> Option<Vec<Highlight>> {
-        let (crashed, is) = (narrated!(self, Sentence::Crashed { .. })?, self.is);
+        let crashed = narrated!(self, Sentence::Crashed { .. })?;
+        let is = self.is;
         let undone = last_written(is, is.applied + 1, self.was.applied.min(is.last_index()))
             .map(Subject::of_entry);
         let is_missed = |write: &Subject| {
@@ -167,7 +168,8 @@ impl Change<'_> {
         let was = Some(self.was).filter(|node| node.role() == Some(Role::Leader))?;
         let entry = last_written(was, was.commit + 1, was.last_index())
             .filter(|last| last.term() == was.term)?;
-        let (subject, voters) = (Subject::of_entry(entry), &was.configuration.voters);
+        let subject = Subject::of_entry(entry);
+        let voters = &was.configuration.voters;
         subject.written_key()?;
         let has_it = |voter| {
             self.after
@@ -180,7 +182,8 @@ impl Change<'_> {
     }
 
     fn restart(&self) -> Option<Vec<Highlight>> {
-        let (restarted, is) = (narrated!(self, Sentence::Restarted { .. })?, self.is);
+        let restarted = narrated!(self, Sentence::Restarted { .. })?;
+        let is = self.is;
         let start = match is.last_index() {
             0 => narrated!(self, Sentence::Acted { .. }).unwrap_or(restarted),
             _ => Highlight::Restarted,
@@ -249,7 +252,8 @@ impl Change<'_> {
             Vec::new()
         };
         told.extend(replication);
-        let (found, configuration) = (self.found(), self.configuration());
+        let found = self.found();
+        let configuration = self.configuration();
         let applied = self.application(told.last());
         let responds = matches!(
             applied,
@@ -423,15 +427,14 @@ impl Change<'_> {
     }
 
     fn configuration(&self) -> Option<Highlight> {
-        let (old, new) = (&self.was.configuration, &self.is.configuration);
+        let old = &self.was.configuration;
+        let new = &self.is.configuration;
         (old != new && self.is.role().is_some()).then_some(())?;
         let only_in = |some: &[NodeId], others: &[NodeId]| {
             Vec::from_iter(some.iter().copied().filter(|node| !others.contains(node)))
         };
-        let (added, removed) = (
-            only_in(&new.voters, &old.voters),
-            only_in(&old.voters, &new.voters),
-        );
+        let added = only_in(&new.voters, &old.voters);
+        let removed = only_in(&old.voters, &new.voters);
         let is_plain = old.outgoing.is_empty()
             && new.outgoing.is_empty()
             && !old.voters.is_empty()

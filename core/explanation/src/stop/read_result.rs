@@ -25,7 +25,8 @@ impl ReadResult {
     /// The result that a client receives in an event. `frame` includes that event.
     #[must_use]
     pub fn of(trace: &Trace, id: EventId, frame: &Frame) -> Option<Self> {
-        let (response, system) = (trace.get(id)?, trace.system_kind());
+        let response = trace.get(id)?;
+        let system = trace.system_kind();
         let (client, value) = match &response.kind {
             EventKind::Responded {
                 id: client, result, ..

@@ -20,7 +20,8 @@ pub struct RefusedWrite {
 impl RefusedWrite {
     /// The write whose client receives an error in an event, if it is certain to have no effect.
     pub(crate) fn of(trace: &Trace, id: EventId) -> Option<Self> {
-        let (response, system) = (trace.get(id)?, trace.system_kind());
+        let response = trace.get(id)?;
+        let system = trace.system_kind();
         let Fact::Answered { client, reply } = Fact::of_client(system, response) else {
             return None;
         };

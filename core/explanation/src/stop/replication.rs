@@ -117,8 +117,10 @@ impl Change<'_> {
         let [only] = &proposed.changes[..] else {
             return None;
         };
-        let (node, present) = (NodeId::from_raft(only.node_id)?, &self.is.configuration);
-        let (is_voter, is_learner) = (present.is_voter(node), present.learners.contains(&node));
+        let node = NodeId::from_raft(only.node_id)?;
+        let present = &self.is.configuration;
+        let is_voter = present.is_voter(node);
+        let is_learner = present.learners.contains(&node);
         let fate = match ConfChangeType::from_i32(only.change_type)? {
             ConfChangeType::AddNode if !is_voter => MemberFate::Voter,
             ConfChangeType::AddLearnerNode if !is_learner => MemberFate::Learner,
@@ -205,7 +207,9 @@ impl Change<'_> {
 
     /// The leader's count for an entry, by the configuration before the stop, which the committed entry may go on to change.
     fn count(&self) -> Option<Highlight> {
-        let (was, configuration, (_, input)) = (self.was, &self.was.configuration, self.events[0]);
+        let was = self.was;
+        let configuration = &self.was.configuration;
+        let (_, input) = self.events[0];
         let from = match &input.kind {
             EventKind::Delivered { packet, .. } if packet.kind == MessageKind::AppendResponse => {
                 packet.from
@@ -223,7 +227,8 @@ impl Change<'_> {
             _ => None,
         });
         let index = commit.unwrap_or(*ack.entries.end());
-        let (entry, peers) = (was.entry(index)?, self.before.progress_of(was.node));
+        let entry = was.entry(index)?;
+        let peers = self.before.progress_of(was.node);
         let is_known = |node: NodeId| {
             peers
                 .iter()
@@ -232,10 +237,8 @@ impl Change<'_> {
                     .iter()
                     .any(|new| new.from == node && new.entries.contains(&index))
         };
-        let (has_quorum, is_own) = (
-            has_majority(configuration, is_known),
-            entry.term() == was.term,
-        );
+        let has_quorum = has_majority(configuration, is_known);
+        let is_own = entry.term() == was.term;
         if commit.is_some() && !is_own {
             // Only a broken rule does this.
             return self.decision();
@@ -275,7 +278,8 @@ impl Change<'_> {
 
     /// The entries that the node has applied, without those in a snapshot.
     pub(super) fn applied(&self) -> Option<RangeInclusive<u64>> {
-        let (mut first, mut last) = (self.was.applied + 1, None);
+        let mut first = self.was.applied + 1;
+        let mut last = None;
         for (_, report) in self.reports() {
             match report {
                 Fact::Installed(index) => first = index + 1,
@@ -314,7 +318,8 @@ impl Change<'_> {
     pub(super) fn application(&self, previous: Option<&Highlight>) -> Option<Highlight> {
         // A node that stops itself falls back to what its disk has.
         self.is.role()?;
-        let (entries, responds) = (self.applied()?, self.responds());
+        let entries = self.applied()?;
+        let responds = self.responds();
         let subject_at = |index| {
             self.is
                 .entry(index)

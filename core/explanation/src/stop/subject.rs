@@ -57,7 +57,8 @@ impl Stop {
     #[must_use]
     pub fn around(run: &Run, id: EventId) -> Option<Self> {
         let trace = run.trace();
-        let (at, ids) = (trace.get(id)?.at, span(trace, id));
+        let at = trace.get(id)?.at;
+        let ids = span(trace, id);
         let events = Vec::from_iter(
             trace
                 .since(EventId(ids.start))
@@ -148,8 +149,9 @@ fn narrate<'a>(
     events: &[(EventId, &'a Event)],
 ) -> (Frame, Vec<Fact<'a>>, Vec<(EventId, Sentence)>) {
     let mut facts = Vec::new();
-    let (mut narrator, mut frame, mut sentences) =
-        (Narrator::at(before), before.clone(), Vec::new());
+    let mut narrator = Narrator::at(before);
+    let mut frame = before.clone();
+    let mut sentences = Vec::new();
     for (id, event) in events {
         let previous = frame.clone();
         let fact = Fact::of(trace.system_kind(), event, &frame);
@@ -171,7 +173,8 @@ fn narrate<'a>(
 /// The step that has appended the entry which a disk write stores, or has made the vote or the refusal which it releases. One write
 /// can serve several steps, so the cause of the write does not tell.
 fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<RaftStep> {
-    let (trace, is) = (run.trace(), change.is);
+    let trace = run.trace();
+    let is = change.is;
     let mut own = earlier(trace, change.events[0].0).filter(|(_, event)| event.node() == is.node);
     let (id, _) = match told {
         Highlight::Stored { .. } | Highlight::Narrated(Sentence::Persisted { .. }, _) => {
@@ -224,7 +227,8 @@ fn message(
 }
 
 fn meter(change: &Change<'_>, told: &Highlight) -> Option<Meter> {
-    let (was, is) = (change.was, change.is);
+    let was = change.was;
+    let is = change.is;
     let entry = |index| is.entry(index).or(was.entry(index));
     let named = |first: u64, last: u64, subject: &Subject| {
         (first..=last)

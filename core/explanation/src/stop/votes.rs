@@ -116,7 +116,8 @@ impl Change<'_> {
 
     /// A vote arrives at a candidate, which counts it, or at a leader, which no longer needs it.
     fn received_vote(&self) -> Option<Highlight> {
-        let ((_, packet), configuration) = (self.arrival()?, &self.is.configuration);
+        let (_, packet) = self.arrival()?;
+        let configuration = &self.is.configuration;
         if packet.kind != MessageKind::VoteResponse
             || packet.reject
             || u64::from(packet.term) != self.is.term
@@ -139,7 +140,8 @@ impl Change<'_> {
 
     /// A follower learns who leads, or a node becomes a follower or enters a later term without knowing that.
     fn new_term_or_leader(&self) -> Option<Highlight> {
-        let (was, is) = (self.was, self.is);
+        let was = self.was;
+        let is = self.is;
         (was.role().is_some() && is.role() == Some(Role::Follower)).then_some(())?;
         let has_new_term_or_role = (was.term, was.role()) != (is.term, is.role());
         match is.leader {

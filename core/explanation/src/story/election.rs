@@ -20,7 +20,8 @@ pub(super) fn story_event(
     fact: &Fact<'_>,
     frame: &Frame,
 ) -> Option<(NodeId, StoryEvent)> {
-    let (system, node) = (trace.system_kind(), event.node());
+    let system = trace.system_kind();
+    let node = event.node();
     if system.has_raft_log()
         && let EventKind::Delivered { packet, .. } = &event.kind
     {

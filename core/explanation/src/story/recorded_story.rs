@@ -179,7 +179,8 @@ impl RecordedStory {
             .records
             .iter()
             .take_while(|record| record.event.0 < events);
-        let (mut records, mut lines) = (shown.peekable(), Vec::<Line>::new());
+        let mut records = shown.peekable();
+        let mut lines = Vec::<Line>::new();
         while let Some(first) = records.next() {
             let joined = records.peek().and_then(|next| self.joined(first, next));
             let Record { event, node, .. } =

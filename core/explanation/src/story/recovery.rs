@@ -63,7 +63,8 @@ impl Recovery {
 
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
-        let (id, is) = (EventId(frame.events - 1), &frame.nodes[self.node.index()]);
+        let id = EventId(frame.events - 1);
+        let is = &frame.nodes[self.node.index()];
         if !trace.system_kind().has_raft_log() {
             return self.observe_without_raft(is, frame);
         }

@@ -353,10 +353,8 @@ impl Stories {
         {
             self.begin_election();
         }
-        let (acted, concerned) = (
-            self.actions.back().map_or(0, |action| action.start),
-            milestones::concerned(node, milestone),
-        );
+        let acted = self.actions.back().map_or(0, |action| action.start);
+        let concerned = milestones::concerned(node, milestone);
         let election = self.election.as_mut().filter(|story| {
             !story.is_decided() && self.frame.followed_leader().is_none()
                 || story.last_news(u64::MAX) >= Some(EventId(acted))

@@ -215,7 +215,8 @@ impl Write {
 
     fn at_node(&mut self, fact: &Fact<'_>, is: &NodeFrame, frame: &Frame) -> Option<StoryEvent> {
         let (entry, _) = self.appended.as_ref()?;
-        let (node, index) = (is.node, entry.index());
+        let node = is.node;
+        let index = entry.index();
         let had = self.holders.contains(&node);
         let is_change = matches!(self.recorded_story.topic, Topic::Members(_));
         let has = || {

@@ -115,7 +115,8 @@ impl Risk<'_> {
     /// a stale leader can append a configuration in which it needs fewer votes: the new half of a joint one, or one in which a single
     /// server breaks a tie.
     fn can_win_by_reconfiguring(&self, leader: &NodeFrame, log: Tip) -> bool {
-        let (longest, members) = (log.led_in(leader.term), &leader.configuration);
+        let longest = log.led_in(leader.term);
+        let members = &leader.configuration;
         let lead = || {
             margin(&members.voters, |voter| {
                 self.can_be(voter, |state| state.log <= longest)
@@ -131,7 +132,8 @@ impl Risk<'_> {
     }
 
     fn deliver(&mut self, message: &Packet) {
-        let (term, index) = (message.term.into(), u64::from(message.index));
+        let term = message.term.into();
+        let index = u64::from(message.index);
         let (needed, last) = match message.kind {
             MessageKind::Append if message.entries > 0 => {
                 (index, index + u64::from(message.entries))

@@ -297,7 +297,9 @@ impl Watch {
     }
 
     fn judge(&mut self, frame: &Frame) {
-        let (lineage, disks, committed) = (&self.lineage, &self.disks, self.committed);
+        let lineage = &self.lineage;
+        let disks = &self.disks;
+        let committed = self.committed;
         let mut at_risk: Vec<Tip> = Vec::new();
         self.awaits_disk = true;
         self.open.retain(|&entry| {

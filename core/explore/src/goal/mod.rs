@@ -151,7 +151,8 @@ fn resolve(condition: &mut Condition, start: &[&NodeState]) -> Result<(), Wordin
     if let Condition::Committed(entry) | Condition::Lost(entry) = condition
         && entry.term.is_none()
     {
-        (entry.term, entry.holder) = (term_of(*entry, start)?, None);
+        entry.term = term_of(*entry, start)?;
+        entry.holder = None;
     }
     Ok(())
 }

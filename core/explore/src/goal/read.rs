@@ -11,7 +11,8 @@ use crate::properties::PROPERTIES;
 /// The words of a text. An operator needs no spaces around it, and a log in brackets is one word.
 pub(super) fn words(text: &str) -> Vec<String> {
     let is_operator = |character| "<>=!".contains(character);
-    let (mut spaced, mut is_in_brackets) = (String::new(), false);
+    let mut spaced = String::new();
+    let mut is_in_brackets = false;
     for character in text.chars() {
         is_in_brackets = character == '[' || is_in_brackets && character != ']';
         if is_operator(character) != spaced.ends_with(is_operator) {

@@ -22,7 +22,8 @@ pub(super) struct Cluster {
 impl Cluster {
     /// The nodes of a table before anything has happened.
     pub(super) fn new(table: &Table) -> Self {
-        let (size, mut membership) = (table.rows.len(), table.membership());
+        let size = table.rows.len();
+        let mut membership = table.membership();
         membership.changes.clear();
         Self {
             nodes: vec![Held::default(); size],
@@ -149,7 +150,9 @@ impl Cluster {
             } => self.replicate(leader, to, through, is_answered)?,
             HistoryStep::Restart(node) => {
                 let own = self.up(node)?;
-                (own.leads, own.is_candidate, own.commit) = (false, false, own.snapshot);
+                own.leads = false;
+                own.is_candidate = false;
+                own.commit = own.snapshot;
             }
             HistoryStep::Crash(node) => self.up(node)?.is_down = true,
             HistoryStep::Configure {
@@ -159,7 +162,8 @@ impl Cluster {
             } => {
                 let own = self.up(leader).filter(|own| own.leads)?;
                 own.log.push(own.term);
-                let (log, commit) = (own.log.clone(), own.commit);
+                let log = own.log.clone();
+                let commit = own.commit;
                 self.membership
                     .changes
                     .insert(rank(&log), configuration.clone());
@@ -180,10 +184,12 @@ impl Cluster {
             HistoryStep::Defer(node, duty) => self.deferred.push((node, duty)),
         }
         for own in &mut self.nodes {
-            (own.applied, own.configurations) = (own.commit, self.membership.held(&own.log));
+            own.applied = own.commit;
+            own.configurations = self.membership.held(&own.log);
         }
         for &(node, duty) in &self.deferred {
-            if let (own, Duty::Applying(last)) = (&mut self.nodes[node.index()], duty) {
+            if let Duty::Applying(last) = duty {
+                let own = &mut self.nodes[node.index()];
                 own.applied = own.commit.min(last).max(own.snapshot);
             }
         }
@@ -197,7 +203,8 @@ impl Cluster {
         asks: &[NodeId],
         is_answered: bool,
     ) -> Option<()> {
-        let (row, size) = (candidate.index(), self.nodes.len());
+        let row = candidate.index();
+        let size = self.nodes.len();
         let is_allowed = self.may_stand(row)
             && asks
                 .iter()
@@ -205,7 +212,9 @@ impl Cluster {
         let own = self
             .up(candidate)
             .filter(|own| is_allowed && own.term < term)?;
-        (own.term, own.vote, own.matched) = (term, Some(candidate), vec![0; size]);
+        own.term = term;
+        own.vote = Some(candidate);
+        own.matched = vec![0; size];
         let last = rank(&own.log);
         self.requests.push((candidate, term, last));
         let mut votes = vec![row];
@@ -217,7 +226,8 @@ impl Cluster {
             );
         }
         let wins = is_quorum(self.configuration(row), &|voter| votes.contains(&voter));
-        (self.nodes[row].leads, self.nodes[row].is_candidate) = (wins, !wins);
+        self.nodes[row].leads = wins;
+        self.nodes[row].is_candidate = !wins;
         self.previous[row] = vec![last.1; size];
         Some(())
     }
@@ -229,7 +239,9 @@ impl Cluster {
     fn observe(&mut self, node: NodeId, term: u64) -> &mut Held {
         let own = &mut self.nodes[node.index()];
         if term > own.term {
-            (own.term, own.vote, own.leads) = (term, None, false);
+            own.term = term;
+            own.vote = None;
+            own.leads = false;
             own.is_candidate = false;
         }
         own

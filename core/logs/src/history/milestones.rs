@@ -27,7 +27,8 @@ impl Performance<'_> {
         copies: &[(usize, usize)],
         is_careful: bool,
     ) -> Option<()> {
-        let (leader, tip) = (reign.leader, self.tree.logs[reign.tip]);
+        let leader = reign.leader;
+        let tip = self.tree.logs[reign.tip];
         let base = self.tree.logs[reign.base].len();
         let mut waiting = copies.to_vec();
         waiting.sort_by_key(|&(row, _)| (is_careful && plan.parts[row].acknowledges, row));
@@ -87,7 +88,9 @@ impl Performance<'_> {
         through: usize,
         replies: Replies,
     ) -> Option<()> {
-        let (state, part, own) = (self.state, plan.parts[row], &self.cluster.nodes[row]);
+        let state = self.state;
+        let part = plan.parts[row];
+        let own = &self.cluster.nodes[row];
         let counted = plan
             .milestones
             .iter()
@@ -138,7 +141,8 @@ impl Performance<'_> {
         through: usize,
         replies: Replies,
     ) -> Option<()> {
-        let (commit, named) = (self.commit(leader), self.state.matched(plan.term, row));
+        let commit = self.commit(leader);
+        let named = self.state.matched(plan.term, row);
         let is_fit = |play: &Self| {
             let own = &play.cluster.nodes[leader];
             named.is_none_or(|index| own.matched[row] <= index)

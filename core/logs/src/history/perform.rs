@@ -92,7 +92,8 @@ impl Performance<'_> {
     }
 
     fn hold_elections(&mut self, plan: &Plan) -> Option<()> {
-        let (state, term) = (self.state, plan.term);
+        let state = self.state;
+        let term = plan.term;
         let leader = plan.reign.map(|reign| reign.leader);
         let mut candidates = plan.rows(|row, part| {
             let has_stood = self
@@ -180,7 +181,8 @@ impl Performance<'_> {
     }
 
     fn lead(&mut self, plan: &Plan, reign: Reign) -> Option<Round> {
-        let (leader, tip) = (reign.leader, self.tree.logs[reign.tip]);
+        let leader = reign.leader;
+        let tip = self.tree.logs[reign.tip];
         let logs: Vec<Vec<u64>> = self
             .cluster
             .nodes
@@ -249,7 +251,8 @@ impl Performance<'_> {
     /// The index up to which a follower gets the leader's log, or 0. It gets entries only if it must, or if they
     /// complete its log.
     fn due(&self, plan: &Plan, reign: Reign, row: usize, is_cut: bool) -> usize {
-        let (tree, allowed) = (self.tree, plan.parts[row].end.logs);
+        let tree = self.tree;
+        let allowed = plan.parts[row].end.logs;
         let own = tree.number(self.log(row));
         let goal = self.state.logs[row].as_deref().unwrap_or_default();
         let offered = members(allowed & tree.prefixes[reign.tip] & !tree.prefixes[own])
@@ -261,7 +264,8 @@ impl Performance<'_> {
 
     /// Sends entries, and loses the acknowledgement if the leader would otherwise commit more than it should.
     fn send_within(&mut self, reign: Reign, row: usize, through: usize) -> Option<()> {
-        let (leader, most) = (reign.leader, reign.commits.max(self.commit(reign.leader)));
+        let leader = reign.leader;
+        let most = reign.commits.max(self.commit(reign.leader));
         if !self.tries(
             |play| play.send(leader, row, through, true),
             |play| play.commit(leader) <= most,
@@ -273,7 +277,8 @@ impl Performance<'_> {
 
     /// Gives a follower the commit index that it is to learn in this term, unless it has it.
     fn inform(&mut self, plan: &Plan, leader: usize, row: usize) -> Option<()> {
-        let (part, known) = (plan.parts[row], self.commit(row));
+        let part = plan.parts[row];
+        let known = self.commit(row);
         if part.learning == Learning::Nothing || known == part.end.commit {
             return Some(());
         }
@@ -308,7 +313,8 @@ impl Performance<'_> {
         reign: Reign,
         copies: &[(usize, usize)],
     ) -> Option<()> {
-        let (leader, base) = (reign.leader, self.tree.logs[reign.base].len());
+        let leader = reign.leader;
+        let base = self.tree.logs[reign.base].len();
         let (counted, others): (Vec<_>, Vec<_>) = copies
             .iter()
             .copied()

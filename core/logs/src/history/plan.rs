@@ -224,8 +224,11 @@ impl<'a> Planner<'a> {
     }
 
     fn leaders(&self, plan: &Plan) -> Vec<Plan> {
-        let (state, tree, term) = (self.state, self.tree, plan.term);
-        let (named, written) = (state.leader_of(term), tree.written_in(term));
+        let state = self.state;
+        let tree = self.tree;
+        let term = plan.term;
+        let named = state.leader_of(term);
+        let written = tree.written_in(term);
         let is_optional = named.is_none() && written.is_none();
         let mut ways = Vec::from_iter(is_optional.then(|| plan.clone()));
         let Some(spare) = plan.spare.checked_sub(usize::from(is_optional)) else {
@@ -294,7 +297,8 @@ impl<'a> Planner<'a> {
             .filter(|&index| index <= base)
             .chain([0])
             .collect();
-        let (membership, log) = (&self.state.membership, self.tree.logs[reign.tip]);
+        let membership = &self.state.membership;
+        let log = self.tree.logs[reign.tip];
         // For each configuration that the leader appends, the length of its log before, and what it must have committed.
         let changes = Vec::from_iter(
             membership
@@ -314,7 +318,8 @@ impl<'a> Planner<'a> {
             .chain([0])
             .collect();
         if is_fixed && own <= base {
-            (inherited, reached) = ([own].into(), [0].into());
+            inherited = [own].into();
+            reached = [0].into();
         } else if is_fixed {
             reached = [own].into();
         }
@@ -354,7 +359,8 @@ impl<'a> Planner<'a> {
                     .filter(|&length| commits > least && length >= commits);
                 for length in [tip].into_iter().chain(earlier) {
                     let mut next = plan.with(reign.leader, |part| {
-                        (part.start.commit, part.start.is_least) = (first, is_least);
+                        part.start.commit = first;
+                        part.start.is_least = is_least;
                     });
                     next.reign = Some(Reign { commits, ..reign });
                     next.milestones = due
@@ -376,14 +382,13 @@ impl<'a> Planner<'a> {
     }
 
     fn learnings(&self, plan: &Plan, reign: Reign, row: usize) -> Vec<Plan> {
-        let (index, inherited) = (
-            plan.parts[row].end.commit,
-            plan.parts[reign.leader].start.commit,
-        );
+        let index = plan.parts[row].end.commit;
+        let inherited = plan.parts[reign.leader].start.commit;
         let base = self.tree.logs[reign.base].len();
         let learns = |learning| {
             plan.with(row, |part| {
-                (part.learning, part.start.commit) = (learning, 0);
+                part.learning = learning;
+                part.start.commit = 0;
                 part.start.is_least = false;
                 part.end.logs &= self.sharing(reign, index);
             })
@@ -452,7 +457,9 @@ impl<'a> Planner<'a> {
 
     /// Derives the logs at the start of the term, and chooses the leader's voters.
     fn elections(&self, mut plan: Plan, reign: Reign) -> Vec<Plan> {
-        let (state, tree, term) = (self.state, self.tree, plan.term);
+        let state = self.state;
+        let tree = self.tree;
+        let term = plan.term;
         for (row, part) in plan.parts.iter_mut().enumerate() {
             if !state.has_reached(row, term) {
                 part.learning = Learning::Unreached;
@@ -502,10 +509,8 @@ impl<'a> Planner<'a> {
 
     /// Leaves each candidate the logs whose configuration lets it stand, and ask those who are to hear from it.
     fn standing(&self, mut plan: Plan) -> Plan {
-        let (state, candidates) = (
-            self.state,
-            plan.rows(|_, part| part.ballot == Ballot::Stands),
-        );
+        let state = self.state;
+        let candidates = plan.rows(|_, part| part.ballot == Ballot::Stands);
         for &candidate in &candidates {
             let asked = plan.rows(|row, part| match part.ballot {
                 Ballot::Grants(other) | Ballot::Refuses(other) => other == candidate,
@@ -541,7 +546,8 @@ impl<'a> Planner<'a> {
     }
 
     fn votes(&self, plan: &Plan, row: usize, candidate: usize) -> Vec<Plan> {
-        let (tree, own) = (self.tree, plan.parts[row]);
+        let tree = self.tree;
+        let own = plan.parts[row];
         let ways = members(plan.parts[candidate].start.logs).map(|log| {
             let reign = plan.reign.filter(|_| own.learning != Learning::Unreached);
             let after_a_cut = reign.and_then(|Reign { tip, .. }| {

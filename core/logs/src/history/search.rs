@@ -138,7 +138,9 @@ impl<'a> Search<'a> {
 
     /// Tries each leader for the term of the event `at` whose log ends as `tip`.
     fn elects(&mut self, at: usize, sets: &[Set], tip: usize, spare: usize) -> bool {
-        let (state, tree, (term, event)) = (self.state, self.tree, self.events[at]);
+        let state = self.state;
+        let tree = self.tree;
+        let (term, event) = self.events[at];
         let base = tree.number(before(tree.logs[tip], term));
         let older = tree.older_than(term);
         let source = |(row, &set): (usize, &Set)| {

@@ -38,7 +38,8 @@ impl Performance<'_> {
         steps: impl FnOnce(&mut Self) -> Option<()>,
         fits: impl FnOnce(&Self) -> bool,
     ) -> bool {
-        let (cluster, count) = (self.cluster.clone(), self.history_steps.len());
+        let cluster = self.cluster.clone();
+        let count = self.history_steps.len();
         let is_kept = steps(self).is_some() && fits(self);
         if !is_kept {
             self.cluster = cluster;
@@ -69,7 +70,8 @@ impl Performance<'_> {
 
     /// Takes the snapshot that the table shows, if the node is ready for it.
     pub(super) fn compact(&mut self, row: usize) -> Option<()> {
-        let (own, index) = (&self.cluster.nodes[row], self.state.snapshot(row));
+        let own = &self.cluster.nodes[row];
+        let index = self.state.snapshot(row);
         if own.snapshot < index && index <= own.applied {
             self.act(HistoryStep::Snapshot(node(row), index))?;
         }

@@ -36,10 +36,8 @@ pub(super) fn check(
 
 /// Why a configuration cannot follow the one before it.
 pub(super) fn misfit(state: &State<'_>, log: &[u64]) -> Option<Wording> {
-    let (old, new) = (
-        state.membership.of(&log[..log.len() - 1]),
-        state.membership.of(log),
-    );
+    let old = state.membership.of(&log[..log.len() - 1]);
+    let new = state.membership.of(log);
     let changed = difference(&old.voters, &new.voters).len();
     if is_joint(old) {
         (is_joint(new) || changed > 0).then(|| {
@@ -65,7 +63,8 @@ pub(super) fn haste(
     leaders: &Leaders,
     log: &[u64],
 ) -> Option<Wording> {
-    let (entry @ (term, _), index) = (rank(log), state.membership.precondition(log));
+    let entry @ (term, _) = rank(log);
+    let index = state.membership.precondition(log);
     let prefix = &log[..index];
     if index <= state.table.hidden()
         || entry <= state.table.guess.until

@@ -24,7 +24,8 @@ pub(super) fn check(state: &State<'_>, rules: Rules, leaders: &Leaders) -> Resul
             continue;
         }
         let is_exact = state.commit(row).is_some();
-        let (prefix, term) = (&log[..index], log[index - 1]);
+        let prefix = &log[..index];
+        let term = log[index - 1];
         let Some(obstacle) = obstacle(state, rules, leaders, prefix, EVER) else {
             continue;
         };

@@ -41,7 +41,8 @@ pub(super) fn check(state: &State<'_>, rules: Rules) -> Result<Leaders, Violatio
         .rev()
         .filter(|_| state.is_dated)
     {
-        (term.number, term.tip) = (number, state.tip(number));
+        term.number = number;
+        term.tip = state.tip(number);
         let leaders = term.leaders()?;
         (0..state.size()).try_for_each(|row| term.check_vote(row, &leaders))?;
         term.settled = (0..state.size())
@@ -110,7 +111,8 @@ impl<'a> Term<'a> {
     }
 
     fn leaders(&self) -> Result<Vec<usize>, Violation> {
-        let (state, term) = (self.state, self.number);
+        let state = self.state;
+        let term = self.number;
         let named = state.leader_of(term);
         let fits = |&row: &usize| {
             named.is_none_or(|leader| leader == row)
@@ -132,7 +134,8 @@ impl<'a> Term<'a> {
     }
 
     fn without_leader(&self, writers: &[usize]) -> Violation {
-        let (state, term) = (self.state, self.number);
+        let state = self.state;
+        let term = self.number;
         let nodes: Vec<NodeId> = writers.iter().copied().map(node).collect();
         let mut reason = wording!(
             "Term {term} had a leader, but no node with a fitting log ({nodes}) can have won its election.",
@@ -187,7 +190,8 @@ impl<'a> Term<'a> {
     }
 
     fn check_vote(&self, row: usize, leaders: &[usize]) -> Result<(), Violation> {
-        let (state, term) = (self.state, self.number);
+        let state = self.state;
+        let term = self.number;
         let reason = match state.vote(row).filter(|_| state.terms[row] == term) {
             Some(Some(candidate)) if self.is_ahead(row, candidate.index(), leaders) => wording!(
                 "{node} cannot have voted for {candidate} in term {term}, because its own log was more up-to-date.",

@@ -140,7 +140,8 @@ pub(super) fn clauses(line: &[Token]) -> Result<Vec<Clause>, TableError> {
 
 /// The word that would begin a second row on a line, although it is a slip or a command, as in `S2: x` or `S1: 1 a 2`.
 fn stray_name<'a>(row: &Clause, next: &'a Clause, line: &[Token]) -> Option<&'a Token> {
-    let (label, name) = (row.names.last()?, next.names.last()?);
+    let label = row.names.last()?;
+    let name = next.names.last()?;
     let before = line
         .iter()
         .take_while(|token| token.place < next.names[0].place)
@@ -279,7 +280,9 @@ impl<'a> Parser<'a> {
         if old.has_log() || !old.names.is_empty() || !old.facts.is_empty() {
             self.done.push(old);
         }
-        (self.clause.place, self.is_past_log, self.has_verb) = (place, false, false);
+        self.clause.place = place;
+        self.is_past_log = false;
+        self.has_verb = false;
         self.is_sentence = self
             .done
             .iter()

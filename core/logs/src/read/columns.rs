@@ -100,7 +100,8 @@ fn unknown_column(heading: &str) -> Wording {
 /// Refuses a column such as `Epoch` or `lastLogTerm`, whose numbers would become entries if its head were skipped.
 pub(super) fn check_numbers(head: &[Token], row: &[Token]) -> Result<(), TableError> {
     let divider = dividing_sign(head).map_or(Divider::Spaces(2), Divider::Sign);
-    let (tops, cells) = (divider.cells(head), divider.cells(row));
+    let tops = divider.cells(head);
+    let cells = divider.cells(row);
     let all = headings(head, &tops);
     if !is_among(&all[0], LABELS) || tops.len() != cells.len() || head.iter().any(Token::is_number)
     {
@@ -172,7 +173,8 @@ impl Columns {
     }
 
     pub(super) fn row(&self, line: &[Token]) -> Result<Clause, TableError> {
-        let (mut cells, count) = (self.divider.cells(line), self.headings.len());
+        let mut cells = self.divider.cells(line);
+        let count = self.headings.len();
         for _ in 0..self.padding.min(cells.len().saturating_sub(count)) {
             if let Some(unheaded) = cells.pop().filter(|cell| !cell.is_empty()) {
                 return Err(TableError::at(

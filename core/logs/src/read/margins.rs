@@ -26,7 +26,8 @@ fn as_row(line: &[Token]) -> Option<Clause> {
 
 /// Cuts each line that is no row as it stands down to its label and its log. Returns what was cut off.
 pub(super) fn trim(lines: &mut [Vec<Token>]) -> Vec<Range<Place>> {
-    let (mut skipped, is_alone) = (Vec::new(), lines.len() == 1);
+    let mut skipped = Vec::new();
+    let is_alone = lines.len() == 1;
     for line in lines {
         let has_no_log = clauses(line).is_ok_and(|all| !all.iter().any(Clause::has_log));
         if has_no_log
@@ -76,9 +77,11 @@ fn is_prefixed(line: &[Token], row: &Clause) -> bool {
 
 /// The longest beginning of a line that is a row, if the rest is clearly a remark. In `1 1 x 2`, it is not.
 fn without_remark(line: &[Token]) -> Option<&[Token]> {
-    let (mut cuts, mut depth) = (Vec::new(), 0_usize);
+    let mut cuts = Vec::new();
+    let mut depth = 0_usize;
     for (at, token) in line.iter().enumerate().skip(1) {
-        let (last, rest) = (&line[at - 1], &line[at..]);
+        let last = &line[at - 1];
+        let rest = &line[at..];
         let next = rest.get(1);
         let is_arrow = token.is_sign("←⇐%✓✗")
             || token.is_sign("<") && next.is_some_and(|sign| sign.is_sign("-="))

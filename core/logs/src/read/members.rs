@@ -21,7 +21,8 @@ pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableE
         Ok(rows.into_iter().map(node).collect())
     };
     let given = |names: &Option<Names>| names.as_ref().map(nodes).transpose();
-    let (mut target, mut entries) = (None, Vec::new());
+    let mut target = None;
+    let mut entries = Vec::new();
     for (place, rows, said) in &draft.members {
         match said {
             Members::Lists(old, new) => {

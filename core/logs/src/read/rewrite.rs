@@ -28,7 +28,8 @@ pub(super) fn settled(mut lines: Vec<Vec<Token>>, doubts: &Doubts) -> Vec<Vec<To
 }
 
 fn set_sign(token: &mut Token, sign: char) {
-    (token.kind, token.text) = (Kind::Sign(sign), sign.to_string());
+    token.kind = Kind::Sign(sign);
+    token.text = sign.to_string();
 }
 
 /// Whether the rows look like `1 {1,2}`, each with another number in front.
@@ -76,7 +77,9 @@ fn attach_configurations(lines: &mut [Vec<Token>], has_members: bool, doubts: &D
                 && rest.first().is_some_and(Token::is_number)
                 && doubts.decide(Doubt::Braces, has_members)
             {
-                (open.kind, open.text, open.is_apart) = (Kind::Sign('('), "{".to_owned(), false);
+                open.kind = Kind::Sign('(');
+                open.text = "{".to_owned();
+                open.is_apart = false;
                 if let Some(close) = rest.iter_mut().find(|token| token.is_sign("])")) {
                     close.kind = Kind::Sign(')');
                 }

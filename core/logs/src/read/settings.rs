@@ -58,7 +58,8 @@ pub(super) struct Draft<'a> {
 
 impl Draft<'_> {
     pub(super) fn find(&self, name: &Token) -> Result<usize, TableError> {
-        let (wanted, prefix) = (key(&name.text), stem(&name.text));
+        let wanted = key(&name.text);
+        let prefix = stem(&name.text);
         let labelled = |test: &dyn Fn(&str) -> bool| {
             Vec::from_iter(
                 (0..self.rows.len()).filter(|&row| self.labels[row].as_deref().is_some_and(test)),
@@ -268,7 +269,9 @@ impl Draft<'_> {
         let mut log = vec![0; length(index - self.first_index)];
         log.push(term);
         log.extend(own.log.iter().flatten().skip(1));
-        (own.log, own.snapshot, own.is_folded) = (Some(log), index, true);
+        own.log = Some(log);
+        own.snapshot = index;
+        own.is_folded = true;
         snapshot_terms::fill(
             &mut self.rows,
             length(self.first_index - 1),

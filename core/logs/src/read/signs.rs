@@ -7,15 +7,16 @@ use crate::error::Place;
 
 /// The signs that the reader passes over although they may mean something, as in `2*`, `1'3` or `1 1 …`.
 pub(super) fn stray_signs(source: &Source) -> Vec<Range<Place>> {
-    let (mut found, mut open, mut depth, mut is_comment) = (Vec::new(), Vec::new(), 0_usize, false);
+    let mut found = Vec::new();
+    let mut open = Vec::new();
+    let mut depth = 0_usize;
+    let mut is_comment = false;
     let mut at = 0_usize;
     for same in source.chars.chunk_by(char::eq) {
         let near = |offset: usize| source.chars.get(offset).copied().unwrap_or('\n');
-        let (before, after, mut end) = (
-            near(at.wrapping_sub(1)),
-            near(at + same.len()),
-            at + same.len(),
-        );
+        let before = near(at.wrapping_sub(1));
+        let after = near(at + same.len());
+        let mut end = at + same.len();
         let sign = if ('‘'..='„').contains(&same[0]) {
             '"'
         } else {
@@ -23,7 +24,8 @@ pub(super) fn stray_signs(source: &Source) -> Vec<Range<Place>> {
         };
         let is_stray = match sign {
             '\n' => {
-                (open, is_comment) = (Vec::new(), false);
+                open = Vec::new();
+                is_comment = false;
                 false
             }
             _ if is_comment => false,

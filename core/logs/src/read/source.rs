@@ -22,7 +22,8 @@ pub(super) struct Source {
 
 impl Source {
     pub(super) fn new(text: &str) -> Self {
-        let (mut source, unified) = (Self::default(), text.replace("\r\n", "\n"));
+        let mut source = Self::default();
+        let unified = text.replace("\r\n", "\n");
         for (number, line) in (1..).zip(unified.split(['\n', '\r', '\u{2028}'])) {
             let mut colour_end = 0;
             for (column, (at, character)) in

@@ -165,10 +165,8 @@ pub(super) fn check_between_rows(settings: &[Clause], rows: &[Clause]) -> Result
         else {
             continue;
         };
-        let (kind, above) = (
-            discriminant(fact),
-            rows.partition_point(|row| row.place < setting.place),
-        );
+        let kind = discriminant(fact);
+        let above = rows.partition_point(|row| row.place < setting.place);
         match seen.iter().find(|(known, _)| *known == kind) {
             Some((_, first)) if *first != above => {
                 return Err(TableError::at(setting.place, unnamed()));

@@ -181,7 +181,8 @@ impl RunObserver {
         if !self.programs().is_some_and(ProgramChecker::has_backlog) {
             return Cow::Borrowed(self);
         }
-        let (mut copy, event) = (self.clone(), EventId(self.seen.saturating_sub(1)));
+        let mut copy = self.clone();
+        let event = EventId(self.seen.saturating_sub(1));
         let programs = (&mut *copy.checker as &mut dyn Any).downcast_mut::<ProgramChecker>();
         if let Some(evidence) = programs.and_then(|checks| checks.conclude(event)) {
             let verdicts = &mut copy.verdicts;

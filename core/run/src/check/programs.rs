@@ -97,7 +97,8 @@ impl ProgramOperations {
                     return None;
                 }
                 self.started += 1;
-                let (id, request) = (RequestId(self.started), Rc::new(request));
+                let id = RequestId(self.started);
+                let request = Rc::new(request);
                 self.open.insert(*program, (id, Rc::clone(&request)));
                 EventKind::Requested {
                     id,

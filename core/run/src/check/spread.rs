@@ -123,7 +123,8 @@ impl Spread {
     /// The nodes that have heard of the request, each below the one that told it first, and then the services that were asked.
     #[must_use]
     pub fn parties(&self) -> Vec<Party> {
-        let (mut order, mut stack) = (Vec::new(), vec![Party::Node(self.node)]);
+        let mut order = Vec::new();
+        let mut stack = vec![Party::Node(self.node)];
         while let Some(party) = stack.pop() {
             order.push(party);
             let firsts = self
@@ -183,7 +184,8 @@ impl<'a> Search<'a> {
                     _ if is_reply => Novelty::Exchange,
                     _ => Novelty::Again,
                 };
-                let (from, to) = (Party::Node(packet.from), Party::Node(packet.to));
+                let from = Party::Node(packet.from);
+                let to = Party::Node(packet.to);
                 self.found.push(Telling {
                     from,
                     to,
@@ -198,7 +200,8 @@ impl<'a> Search<'a> {
                 node,
                 event: NodeEvent::Service(message),
             } => {
-                let (own, service) = (Party::Node(*node), Party::Service(message.service));
+                let own = Party::Node(*node);
+                let service = Party::Service(message.service);
                 let (from, to, belongs) = if message.is_reply {
                     (
                         service,

@@ -78,7 +78,8 @@ impl Frame {
     }
 
     fn news_of_leader(&self, packet: &Packet, receiver: &NodeFrame) -> Option<News> {
-        let (before, count) = (u64::from(packet.index), u64::from(packet.entries));
+        let before = u64::from(packet.index);
+        let count = u64::from(packet.entries);
         let sender = self.node(packet.from)?;
         let last = before + count;
         let has_last = last <= receiver.last_index()

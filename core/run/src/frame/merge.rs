@@ -11,7 +11,8 @@ use super::shared_keyspace::{Keyspace, apply_all};
 #[cold]
 pub(super) fn merge_keyspaces(nodes: &mut [Rc<NodeFrame>], node: usize) {
     let own = &nodes[node].keyspace;
-    let (base, recent) = (own.base.clone(), own.recent.clone());
+    let base = own.base.clone();
+    let recent = own.recent.clone();
     let mut common = recent.len();
     let mut sharing: Vec<usize> = Vec::new();
     for (index, other) in nodes.iter().enumerate() {
@@ -44,7 +45,8 @@ pub(super) fn merge_keyspaces(nodes: &mut [Rc<NodeFrame>], node: usize) {
 #[cold]
 pub(super) fn merge_logs(nodes: &mut [Rc<NodeFrame>], node: usize) {
     let own = &nodes[node].log;
-    let (mut base, recent) = (Rc::clone(&own.base), own.recent.clone());
+    let mut base = Rc::clone(&own.base);
+    let recent = own.recent.clone();
     let mut before = own.before;
     let mut common = recent.len();
     let mut sharing: Vec<usize> = Vec::new();

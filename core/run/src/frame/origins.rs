@@ -21,10 +21,8 @@ impl Frame {
         let Some(last) = changes.last() else {
             return;
         };
-        let (revision, is_plain) = (
-            last.kv.mod_revision.unsigned_abs(),
-            changes.len() == 1 && !last.deleted,
-        );
+        let revision = last.kv.mod_revision.unsigned_abs();
+        let is_plain = changes.len() == 1 && !last.deleted;
         if is_plain && self.origins[node.index()].indexes.get(revision) == Some(index) {
             return;
         }

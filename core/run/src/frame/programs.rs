@@ -46,7 +46,8 @@ impl ProgramFrame {
             ProgramEvent::Started(_) | ProgramEvent::Ended(_) => {}
             ProgramEvent::Typed(line) => {
                 self.typed = Some(Rc::clone(line));
-                (self.prompt, self.printed) = (None, None);
+                self.prompt = None;
+                self.printed = None;
             }
             ProgramEvent::Prompted(prompt) => self.prompt = Some(Rc::clone(prompt)),
             ProgramEvent::Printed(output) => self.printed = Some(Rc::clone(output)),

@@ -157,7 +157,8 @@ impl ClusterReport {
 
     /// The members that can be in the same cluster as this one, including itself.
     pub fn peers(&self, member: &MemberReport) -> impl Iterator<Item = (NodeId, &MemberReport)> {
-        let (own, is_mixed) = (member.cluster(), self.is_mixed());
+        let own = member.cluster();
+        let is_mixed = self.is_mixed();
         self.nodes()
             .filter(move |(_, other)| !is_mixed || other.cluster() == own)
     }
@@ -231,7 +232,8 @@ impl ClusterReport {
                 .named_leader()
                 .filter(|(id, _)| !member.is_asked() && *id == member.id)
             {
-                (frame.state, frame.term) = (NodeState::Up(Role::Leader), term);
+                frame.state = NodeState::Up(Role::Leader);
+                frame.term = term;
             }
             Rc::new(frame)
         });

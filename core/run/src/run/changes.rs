@@ -33,7 +33,8 @@ impl KnownNode {
     pub(super) fn apply(&mut self, event: &NodeEvent) {
         match event {
             NodeEvent::Started { commit, .. } => {
-                (self.role, self.commit) = (Some(Role::Follower), *commit);
+                self.role = Some(Role::Follower);
+                self.commit = *commit;
             }
             NodeEvent::Crashed(durable) => {
                 let last = durable.from.saturating_sub(1) + durable.restored.len() as u64;

@@ -48,7 +48,8 @@ pub(super) fn random_fault(random: &mut Pcg32, run: &Run) -> (&'static str, Vec<
 
 fn actions_of(fault: Fault, random: &mut Pcg32, run: &Run) -> Vec<Action> {
     let frame = run.frame();
-    let (node, to) = (random_node(random, frame), random_node(random, frame));
+    let node = random_node(random, frame);
+    let to = random_node(random, frame);
     let disk = |change| vec![Action::Disk { node, change }];
     let clock = |change| vec![Action::Clock { node, change }];
     let link = |change| {

@@ -115,7 +115,8 @@ fn random_configuration(
     leader: &NodeFrame,
     nodes: impl Iterator<Item = NodeId>,
 ) -> Action {
-    let (mut voters, mut learners) = (Vec::new(), Vec::new());
+    let mut voters = Vec::new();
+    let mut learners = Vec::new();
     for node in nodes {
         match random.gen_range(0..8) {
             0 | 1 => voters.push(node),

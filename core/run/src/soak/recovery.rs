@@ -113,7 +113,9 @@ fn replay(recording: &Rc<Recording>, target: ReplayTarget) -> Run {
 /// Some events in which a new machine first hears of a leader, and some in which a node changes its configuration, each
 /// with that node.
 fn moments(run: &Run, random: &mut Pcg32) -> Vec<(EventId, NodeId)> {
-    let (mut contacts, mut changes, mut joining) = (Vec::new(), Vec::new(), Vec::new());
+    let mut contacts = Vec::new();
+    let mut changes = Vec::new();
+    let mut joining = Vec::new();
     let initial = Configuration::of_first(run.setup().nodes);
     let mut known = vec![&initial; run.frame().nodes.len()];
     for (id, event) in run.trace().since(EventId(0)) {
@@ -188,7 +190,8 @@ fn members(run: &Run) -> Vec<NodeId> {
 
 /// Leaves out members for as long as the others are a majority.
 fn bare_majority(run: &Run, needed: Option<NodeId>, random: &mut Pcg32) -> Vec<NodeId> {
-    let (frame, mut kept) = (run.frame(), members(run));
+    let frame = run.frame();
+    let mut kept = members(run);
     let mut order = kept.clone();
     order.shuffle(random);
     let leader = frame.leader().filter(|_| random.gen_range(0..4) > 0);
@@ -237,7 +240,8 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
     };
     let mut asked = connected.iter().cycle();
     let mut writes = Vec::new();
-    let (mut next_write_at, mut unelectable_us) = (time, 0);
+    let mut next_write_at = time;
+    let mut unelectable_us = 0;
     while run.now() < time + MAX_WAIT_US {
         if run.now() >= next_write_at
             && has_leader(run.frame(), connected)

@@ -72,7 +72,8 @@ impl Probe {
     }
 
     pub(super) fn write(&self, random: &mut Pcg32, node: NodeId) -> Action {
-        let (key, value) = (self.key.clone(), random.gen_range(0..1_000_000));
+        let key = self.key.clone();
+        let value = random.gen_range(0..1_000_000);
         let line = match self.system {
             SystemKind::Etcd => {
                 return ask(
@@ -125,7 +126,8 @@ pub(super) fn random_call(
 
 /// A command for the store of the paper's Raft, most often one that appends, which shows if it is executed twice.
 fn random_command(random: &mut Pcg32, node: NodeId) -> Action {
-    let (key, value) = (random.gen_range(0..4_u8), random.gen_range(0..1_000_u32));
+    let key = random.gen_range(0..4_u8);
+    let value = random.gen_range(0..1_000_u32);
     let line = match random.gen_range(0..8) {
         0 => format!("kv del list{key}"),
         1 | 2 => format!("kv get list{key}"),

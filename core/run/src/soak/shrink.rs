@@ -29,7 +29,8 @@ pub fn shrink(recording: &Recording, promise: Promise) -> Option<(Recording, Bro
     // Many actions at once first, because most are not needed.
     let mut size = smallest.steps.len();
     while size > 0 {
-        let (mut from, before) = (0, smallest.steps.len());
+        let mut from = 0;
+        let before = smallest.steps.len();
         while from < smallest.steps.len() {
             let steps = &smallest.steps;
             let to = (from + size).min(steps.len());

@@ -246,7 +246,8 @@ fn workload_text(workload: &Workload) -> String {
     let options = if *maelstrom == MaelstromOptions::default() {
         String::new()
     } else {
-        let (topology, model) = (maelstrom.topology.name(), maelstrom.model.name());
+        let topology = maelstrom.topology.name();
+        let model = maelstrom.model.name();
         let MaelstromOptions {
             availability_ppm,
             is_strict,

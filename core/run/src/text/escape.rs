@@ -61,7 +61,8 @@ mod tests {
     #[test]
     fn two_long_values_never_look_the_same() {
         assert_eq!(fnv_1a(b"foobar"), 0x8594_4171_f739_67e8);
-        let (one, other) = ([b'a'; 65], [[b'a'; 64].as_slice(), b"b"].concat());
+        let one = [b'a'; 65];
+        let other = [[b'a'; 64].as_slice(), b"b"].concat();
         assert_eq!(
             escape_bytes(&one),
             "a".repeat(64) + "…(65 bytes, 8087e9a889f8a14c)"

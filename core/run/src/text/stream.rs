@@ -46,7 +46,8 @@ pub(super) fn stream_response_text(response: &StreamResponse) -> String {
     match response {
         StreamResponse::Watch(response) => watch_response_text(response, revision),
         StreamResponse::LeaseKeepAlive(response) => {
-            let (id, ttl) = (response.id, response.ttl);
+            let id = response.id;
+            let ttl = response.ttl;
             format!("keep-alive:{id:x} ttl={ttl} revision={revision}")
         }
     }

@@ -160,7 +160,8 @@ pub(super) fn request_text(request: &Request) -> String {
             text
         }
         Request::Put(put) => {
-            let (key, value) = (escape_bytes(&put.key), escape_bytes(&put.value));
+            let key = escape_bytes(&put.key);
+            let value = escape_bytes(&put.value);
             let mut text = format!("put:{key}={value}");
             push_nonzero(
                 &mut text,

@@ -86,7 +86,8 @@ pub struct Outline {
 impl Outline {
     pub(super) fn of(stored: &StoredCatalog, file_bytes: u64) -> Self {
         let catalog = &stored.catalog;
-        let (mut usage, mut by_prefix) = (Usage::default(), BTreeMap::<&[u8], Usage>::new());
+        let mut usage = Usage::default();
+        let mut by_prefix = BTreeMap::<&[u8], Usage>::new();
         for version in catalog.changes_since(0) {
             usage.add(version);
             by_prefix

@@ -96,9 +96,11 @@ fn gunzip(file: &[u8], most: usize) -> Option<Vec<u8>> {
 fn unzip(file: &[u8], mut room: usize) -> Option<Vec<Vec<u8>>> {
     const STORED: usize = 0;
     let end = &file[file.windows(4).rposition(|mark| mark == b"PK\x05\x06")?..];
-    let (mut entry, mut files) = (file.get(number(end, 16, 4)?..)?, Vec::new());
+    let mut entry = file.get(number(end, 16, 4)?..)?;
+    let mut files = Vec::new();
     for _ in 0..number(end, 10, 2)? {
-        let (packed_size, size) = (number(entry, 20, 4)?, number(entry, 24, 4)?);
+        let packed_size = number(entry, 20, 4)?;
+        let size = number(entry, 24, 4)?;
         room = room.checked_sub(size.max(packed_size))?;
         let local = file.get(number(entry, 42, 4)?..)?;
         let header_size = 30 + number(local, 26, 2)? + number(local, 28, 2)?;

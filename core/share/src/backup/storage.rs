@@ -32,7 +32,8 @@ impl Storage {
         let sizes = catalog
             .iter()
             .map(|it| (it.kv.key.len() + it.kv.value.len()) as u64);
-        let (current_bytes, free) = (sizes.sum(), database.free_bytes());
+        let current_bytes = sizes.sum();
+        let free = database.free_bytes();
         let free_bytes = free.unwrap_or(0);
         Self {
             current_bytes,

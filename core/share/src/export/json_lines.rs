@@ -242,7 +242,8 @@ fn deadline(deadline: &LeaseDeadline) -> Value {
 }
 
 fn entry(entry: &LogEntry) -> Value {
-    let (index, term) = (entry.index(), entry.term());
+    let index = entry.index();
+    let term = entry.term();
     let request = entry.request();
     match request.and_then(|request| request.operation.as_ref()) {
         Some(Operation::Put(put)) => {

@@ -106,7 +106,8 @@ impl<'de> Visitor<'de> for ActionVisitor {
         let short = json::variants::<ShortAction>();
         let plain = json::variants::<Action>();
         let is_in = |names: &[&str]| names.contains(&&*name);
-        let (is_short, is_plain) = (is_in(short), is_in(plain));
+        let is_short = is_in(short);
+        let is_plain = is_in(plain);
         if !is_short && !is_plain {
             let known = [short, plain].concat().join("`, `");
             return Err(A::Error::custom(format_args!(

@@ -63,7 +63,9 @@ impl<'de> Visitor<'de> for ActionLineVisitor {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<ActionLine, A::Error> {
-        let (mut step, mut at_us, mut action) = (None, None, None);
+        let mut step = None;
+        let mut at_us = None;
+        let mut action = None;
         while let Some(name) = map.next_key::<String>()? {
             match &*name {
                 "step" => set(&mut step, "step", map.next_value()?)?,

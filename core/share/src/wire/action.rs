@@ -59,7 +59,8 @@ impl ActionWriter {
                 ClockChange::Jump(span_us) => WireAction::ClockJump(*node, span_us),
             },
             Action::Link { from, to, change } => {
-                let (from, to) = (*from, *to);
+                let from = *from;
+                let to = *to;
                 match *change {
                     LinkChange::Cut(cut) => WireAction::LinkCut(from, to, cut),
                     LinkChange::Latency(latency) => WireAction::LinkLatency(from, to, latency),

@@ -33,7 +33,8 @@ impl Predictor {
     }
 
     fn predict(&self, x: u64) -> u64 {
-        let ((first_x, first_y), (last_x, last_y)) = (self.past[0], self.past[PAIRS - 1]);
+        let (first_x, first_y) = self.past[0];
+        let (last_x, last_y) = self.past[PAIRS - 1];
         let run = u128::from(last_x.saturating_sub(first_x)).max(1);
         let rise = u128::from(last_y.saturating_sub(first_y));
         let ahead = u128::from(x.saturating_sub(last_x)) * rise / run;
@@ -56,7 +57,8 @@ mod tests {
             (6, u64::MAX),
             (1 << 40, 12),
         ];
-        let (mut writer, mut reader) = (Predictor::default(), Predictor::default());
+        let mut writer = Predictor::default();
+        let mut reader = Predictor::default();
         for (x, y) in points {
             let difference = writer.encode(x, y);
             assert_eq!(reader.decode(x, difference), y);

@@ -55,7 +55,9 @@ pub(crate) fn write(recording: &Recording) -> Result<[Vec<u8>; 3], DecodeError> 
 /// The times and steps of actions. The low bits of times are noise, which would disturb the
 /// compression of the high bits.
 fn write_stamps(actions: &[RecordedAction]) -> Vec<u8> {
-    let (mut low, mut high, mut steps) = (Vec::new(), Vec::new(), Vec::new());
+    let mut low = Vec::new();
+    let mut high = Vec::new();
+    let mut steps = Vec::new();
     let mut predictor = Predictor::default();
     let mut last_at = 0;
     for recorded in actions {

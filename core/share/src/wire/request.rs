@@ -28,7 +28,8 @@ pub(super) fn encode(
     let is_default = timeout_us == DEFAULT_TIMEOUT_US;
     match request {
         Request::Put(put) => {
-            let (key, value) = (texts.add(&put.key), texts.add(&put.value));
+            let key = texts.add(&put.key);
+            let value = texts.add(&put.value);
             let options = options(request);
             if is_default && options.is_empty() {
                 WireAction::Put(node, key, value)
@@ -46,7 +47,8 @@ pub(super) fn encode(
             WireAction::Range(node, key, end, timeout_us, options)
         }
         Request::DeleteRange(delete) => {
-            let (key, end) = (texts.add(&delete.key), texts.add(&delete.range_end));
+            let key = texts.add(&delete.key);
+            let end = texts.add(&delete.range_end);
             WireAction::DeleteRange(node, key, end, timeout_us, options(request))
         }
         request if request.is_about_members() => {

@@ -97,7 +97,8 @@ impl NodeContents for ConsulContents {
             Fact::new(wording!("Lock delays"), &**key, value)
         }));
         facts.extend(sessions.values().take(max).map(|session| {
-            let (mut ends, node) = (self.sessions_end_at.iter(), session.node.to_string());
+            let mut ends = self.sessions_end_at.iter();
+            let node = session.node.to_string();
             let value = match ends.find(|(id, _)| *id == session.id) {
                 Some((_, at)) => wording!("on {node} until {time}", node = node, time = time(*at)),
                 None => wording!("on {node}", node = node),

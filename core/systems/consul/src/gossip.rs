@@ -174,7 +174,8 @@ impl Membership {
             has_asked_others: false,
         });
         if let Some(target) = target {
-            let (sequence, origin) = (self.sequence, self.node);
+            let sequence = self.sequence;
+            let origin = self.node;
             effects.gossip(target, Gossip::Ping { sequence, origin });
         }
     }
@@ -187,7 +188,8 @@ impl Membership {
         if probe.is_acked || std::mem::replace(&mut probe.has_asked_others, true) {
             return;
         }
-        let (sequence, target) = (self.sequence, probe.target);
+        let sequence = self.sequence;
+        let target = probe.target;
         for other in self.others().filter(|other| *other != target) {
             if self.liveness(other) == Liveness::Alive {
                 effects.gossip(other, Gossip::PingRequest { sequence, target });

@@ -310,7 +310,8 @@ impl AnswerChecker {
     /// Checks that no identifier is given twice.
     fn check_identifier(&mut self, identifier: &str, reporter: &mut Reporter<'_>) {
         if let Some(first) = self.identifiers.get(identifier) {
-            let (identifier, event) = (shown(identifier), first.0);
+            let identifier = shown(identifier);
+            let event = first.0;
             let evidence = format!("{identifier} had already been issued (event {event})");
             reporter.violation(Promise::UniqueIdentifiers, evidence);
         } else if self.identifiers.len() < MAX_REMEMBERED {
@@ -372,10 +373,8 @@ impl AnswerChecker {
             (least, most) if least == most => least.to_string(),
             (least, most) => format!("{least} to {most}"),
         });
-        let (found, expected) = (
-            shown(&value.to_string()),
-            shown(&parts.collect::<Vec<_>>().join(" or ")),
-        );
+        let found = shown(&value.to_string());
+        let expected = shown(&parts.collect::<Vec<_>>().join(" or "));
         let evidence = format!("{} returned {found} instead of {expected}", asked.node);
         reporter.violation(Promise::ExactCounter, evidence);
     }
@@ -427,7 +426,8 @@ impl AnswerChecker {
         };
         if self.is_known(*at, asked) {
             let seconds = tenths(asked.at - at);
-            let (node, number) = (asked.node, shown(number));
+            let node = asked.node;
+            let number = shown(number);
             let evidence = format!(
                 "{node} is missing {number}, which was acknowledged {seconds} earlier (event {})",
                 event.0

@@ -73,7 +73,8 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, client) = (program.node, &mut program.state);
+    let node = program.node;
+    let client = &mut program.state;
     let body = match words.first() {
         Some(name) if !is_whole && request::LATER_NAMES.contains(&name.as_str()) => {
             Err(request::unknown(name))
@@ -92,7 +93,8 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
         .clients
         .odd_texts
         .extend(written.filter(|new| is_odd_text(new)).map(text));
-    let (request, timeout_us) = (client.requests, client.timeout_us);
+    let request = client.requests;
+    let timeout_us = client.timeout_us;
     let broadcasts = matches!(client.test, Some((Some(Exercise::Broadcast), _)));
     let needs_topology = is_whole && (broadcasts || client.asked == "broadcast");
     environment.emit_program(id, node, ProgramEvent::Typed(words.into()));
@@ -157,10 +159,12 @@ pub(super) fn start_operation(world: &mut World<Maelstrom>, number: u32) {
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (client, options) = (&mut program.state, environment.workload.options());
+    let client = &mut program.state;
+    let options = environment.workload.options();
     client.timeout_us = next.timeout_us;
     client.test = is_whole.then_some((next.exercise, options));
-    let (state, now) = (&mut environment.clients, environment.now);
+    let state = &mut environment.clients;
+    let now = environment.now;
     let words = match next.exercise {
         _ if options.is_final => state.mix.final_request(next.exercise, client, now),
         Some(exercise) if is_whole => Some(state.mix.request(
@@ -182,7 +186,8 @@ pub(super) fn start_operation(world: &mut World<Maelstrom>, number: u32) {
 
 /// Tells each program its neighbours, unless it knows them.
 fn send_topology(world: &mut World<Maelstrom>) {
-    let (nodes, now) = (world.environment.clients.nodes, world.environment.now);
+    let nodes = world.environment.clients.nodes;
+    let now = world.environment.now;
     let topology = world.environment.workload.options().topology;
     let is_whole = is_whole(&world.environment);
     for node in NodeId::first(nodes) {
@@ -251,7 +256,8 @@ fn on_reply(environment: &mut Environment<Maelstrom>, id: RequestId, line: &str)
     let Some(program) = environment.programs.get(id) else {
         return;
     };
-    let (node, client) = (program.node, &program.state);
+    let node = program.node;
+    let client = &program.state;
     let Ok(Reply { mut body }) = serde_json::from_str(line) else {
         return;
     };
@@ -288,8 +294,10 @@ fn end_request(
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, client) = (program.node, &mut program.state);
-    (client.waits, client.held) = (false, None);
+    let node = program.node;
+    let client = &mut program.state;
+    client.waits = false;
+    client.held = None;
     if outcome == Outcome::Done {
         environment
             .clients
@@ -301,7 +309,8 @@ fn end_request(
             _ => None,
         };
     }
-    let (worker, is_single) = (client.worker, client.is_single);
+    let worker = client.worker;
+    let is_single = client.is_single;
     let has_polled = !client.consumer.uncommitted.is_empty();
     let is_final = client.test.is_some_and(|(_, options)| options.is_final);
     environment.emit_output(id, node, text, Some(outcome));

@@ -304,7 +304,8 @@ impl Figures {
         (from, delay_us): (NodeId, Micros),
         line: &str,
     ) {
-        let (mut has_number, mut is_news) = (false, false);
+        let mut has_number = false;
+        let mut is_news = false;
         for number in numbers_in(line) {
             let Some(Broadcast { ways, at, .. }) = self.broadcast(number) else {
                 continue;

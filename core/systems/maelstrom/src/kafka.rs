@@ -314,7 +314,8 @@ impl Log {
         let (offset, all) = offsets.find(|(_, all)| all[0].polled.is_none() && is_due(&all[0]))?;
         let is_passed = offsets.any(|(_, later)| later[0].polled.is_some());
         let name = if is_passed { "lost-write" } else { UNSEEN };
-        let (message, event) = (shown(&all[0].message), all[0].event.0);
+        let message = shown(&all[0].message);
+        let event = all[0].event.0;
         Some((
             *offset,
             format!(

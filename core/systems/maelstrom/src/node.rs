@@ -66,7 +66,8 @@ impl ProgramNode {
     fn start(&mut self, host: &mut NodeHost<'_, Maelstrom>) {
         self.runs = true;
         self.unanswered_us = Some(0);
-        (self.role, self.commit) = (None, 0);
+        self.role = None;
+        self.commit = 0;
         if !std::mem::take(&mut self.log).is_empty() {
             // It is not known what the program has kept.
             host.emit(NodeEvent::LogReset { before: 0 });

@@ -170,7 +170,8 @@ impl Operations {
             .is_final
             .then(|| (BTreeSet::new(), workload.clients));
         if !options.is_final && workload.clients > 0 {
-            (self.empty_read, self.availability_ppm) = (None, options.availability_ppm);
+            self.empty_read = None;
+            self.availability_ppm = options.availability_ppm;
             self.tallies.clear();
         }
     }
@@ -181,7 +182,9 @@ impl Operations {
         }
         let is_malformed = answer.text.starts_with(MALFORMED);
         let failure = || {
-            let (node, kind, event) = (asked.node, asked.kind(), asked.event.0);
+            let node = asked.node;
+            let kind = asked.kind();
+            let event = asked.event.0;
             let evidence = format!(
                 "{kind} at {node} (event {event}): {}",
                 shorten(answer.text, MAX_CHARS)
@@ -243,7 +246,8 @@ impl Operations {
             return Some(tally.failure.as_ref()?.after(&words));
         }
         let sum = |of: fn(&Tally) -> u64| self.tallies.values().map(of).sum::<u64>();
-        let (all, succeeded) = (sum(|tally| tally.all), sum(|tally| tally.succeeded));
+        let all = sum(|tally| tally.all);
+        let succeeded = sum(|tally| tally.succeeded);
         let failure = self
             .tallies
             .values()

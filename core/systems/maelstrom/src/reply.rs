@@ -239,10 +239,8 @@ pub(super) fn examine(body: &Body, client: &Client) -> (String, Outcome) {
     }
     let answer = Answer::to(&client.asked, exercise);
     let name = answer.as_ref().map_or("", |field| field.name);
-    let (kind, expected) = (
-        shorten(&body.kind, MAX_CHARS),
-        format!("{}_ok", client.asked),
-    );
+    let kind = shorten(&body.kind, MAX_CHARS);
+    let expected = format!("{}_ok", client.asked);
     let mut others = body
         .fields
         .keys()

@@ -69,7 +69,8 @@ pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
         let _was_taken = is_up && world.send_input(node, Rc::clone(&message.line));
         return;
     }
-    let (service, state) = (message.service, &mut environment.clients);
+    let service = message.service;
+    let state = &mut environment.clients;
     let is_exact = environment.behaviour.has(Change::ExactValues);
     let rounded = (!is_exact).then(|| {
         serde_json::from_str::<Value>(&message.line)
@@ -85,7 +86,8 @@ pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
     let (reply, stale) = state
         .stores
         .serve((service, node), key, &request, &mut state.random);
-    let (name, body) = (service.name(), reply.body(&request));
+    let name = service.name();
+    let body = reply.body(&request);
     let line = format!(r#"{{"src":"{name}","dest":"{node}","body":{body}}}"#).into();
     send_service_message(environment, node, (service, line), Some(Served(stale)));
 }

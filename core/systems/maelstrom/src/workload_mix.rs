@@ -158,7 +158,8 @@ impl Mix {
             }
             if *written == MAX_WRITES_PER_KEY {
                 self.last_key += 1;
-                (*key, *written) = (self.last_key, 0);
+                *key = self.last_key;
+                *written = 0;
             }
             *written += 1;
             parts.push(format!("{write} {key} {written}"));

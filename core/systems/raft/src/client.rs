@@ -161,7 +161,8 @@ impl ProgramHandler<PaperRaft> for Client {
         let Some(program) = env.programs.get_mut(id) else {
             return;
         };
-        let (node, client) = (program.node, &mut program.state);
+        let node = program.node;
+        let client = &mut program.state;
         let is_current = client.serial == heard.serial;
         let is_cut = node != heard.from && env.network.links.is_cut(heard.from, node);
         let Some(call) = client.call.as_mut().filter(|_| is_current && !is_cut) else {
@@ -178,7 +179,8 @@ impl ProgramHandler<PaperRaft> for Client {
                 // Hints can be out of date and lead in a circle, so only the first is followed at once.
                 let is_fresh = hint.is_some() && !call.is_redirected;
                 call.server = hint.unwrap_or(cluster.after(heard.from));
-                (call.is_sent, call.is_redirected) = (false, hint.is_some());
+                call.is_sent = false;
+                call.is_redirected = hint.is_some();
                 if let Some(leader) = hint {
                     remark(env, id, format!("{REDIRECTED}{leader}"));
                 }
@@ -282,7 +284,8 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
     let Some(program) = env.programs.get_mut(id) else {
         return;
     };
-    let (node, client) = (program.node, &mut program.state);
+    let node = program.node;
+    let client = &mut program.state;
     let Some(call) = &mut client.call else {
         if let Some(words) = client.typed.pop_front() {
             let timeout_us = world.setup.options.request_timeout_us();
@@ -294,7 +297,8 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         let text = "Error: no response; the command may still take effect".to_owned();
         return finish(env, id, text, Outcome::Unknown);
     }
-    let (is_retry, is_local) = (call.is_sent, call.is_local);
+    let is_retry = call.is_sent;
+    let is_local = call.is_local;
     if is_local && !world.members[node.index()].is_running() {
         return finish(env, id, format!("Error: {node} is down"), Outcome::Refused);
     }
@@ -302,9 +306,11 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         return set_timer(env, id, cluster.patience_us);
     }
     if is_retry {
-        (call.server, call.is_redirected) = (cluster.after(call.server), false);
+        call.server = cluster.after(call.server);
+        call.is_redirected = false;
     }
-    let (server, serial) = (call.server, client.serial);
+    let server = call.server;
+    let serial = client.serial;
     let is_cut = server != node && env.network.links.is_cut(node, server);
     call.is_sent = !is_cut && world.members[server.index()].is_running();
     if !call.is_sent {
@@ -359,7 +365,8 @@ fn finish(env: &mut Env, id: RequestId, text: String, outcome: Outcome) {
         return;
     };
     program.state.call = None;
-    let (node, kind) = (program.node, program.state.kind);
+    let node = program.node;
+    let kind = program.state.kind;
     env.emit_output(id, node, text, Some(outcome));
     if kind == Kind::Session {
         prompt(env, id, node);
@@ -379,7 +386,8 @@ fn end(env: &mut Env, id: RequestId, exit: i32) {
     let Some(program) = env.programs.remove(id) else {
         return;
     };
-    let (node, event) = (program.node, ProgramEvent::Ended(exit));
+    let node = program.node;
+    let event = ProgramEvent::Ended(exit);
     let ended = env.emit(EventKind::Program { id, node, event });
     if let Kind::Workload(number) = program.state.kind {
         env.end_operation(number, ended);

@@ -19,11 +19,14 @@ const NO_VALUE: &str = "(nil)";
 
 /// The words of a line. Quotes keep blanks in a word.
 pub(crate) fn split_line(line: &str) -> Result<Vec<String>, String> {
-    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
+    let mut words = Vec::new();
+    let mut word = None::<String>;
+    let mut quote = None;
     for character in line.chars() {
         match (quote, character) {
             (None, '"' | '\'') if word.is_none() => {
-                (quote, word) = (Some(character), Some(String::new()));
+                quote = Some(character);
+                word = Some(String::new());
             }
             (None, _) if character.is_whitespace() => words.extend(word.take()),
             _ if quote == Some(character) => quote = None,

@@ -42,7 +42,8 @@ impl Server {
 
     /// Appends entries for which no client waits.
     pub(crate) fn append_made_up(&mut self, count: u64, host: &mut Host<'_>) {
-        let (last, term) = (self.raft.last_index(), self.raft.term());
+        let last = self.raft.last_index();
+        let term = self.raft.term();
         let indexes = last + 1..=last + count;
         self.append(indexes.map(|index| Proposal::made_up(index, term)), host);
     }

@@ -117,10 +117,8 @@ impl Server {
         if !self.is_leader() {
             return;
         }
-        let (latest, is_committed) = (
-            self.raft.configuration_at(u64::MAX),
-            self.raft.is_configuration_committed(),
-        );
+        let latest = self.raft.configuration_at(u64::MAX);
+        let is_committed = self.raft.is_configuration_committed();
         if is_joint(latest)
             && !self.machine.deferred.finishing
             && (is_committed || self.breaks(LeaveJointEarly))
@@ -152,7 +150,8 @@ impl Server {
     /// Whether the node may start an election. One that is being removed may until it knows that its removal is
     /// committed, because it can be the only node whose log is good enough (dissertation §4.2.2).
     pub(crate) fn may_stand(&self) -> bool {
-        let (raft, node) = (&self.raft, self.machine.node);
+        let raft = &self.raft;
+        let node = self.machine.node;
         raft.configuration().is_voter(node)
             || !raft.is_configuration_committed()
                 && !self.breaks(StandOnlyAsMember)

@@ -133,7 +133,8 @@ impl RaftNode {
 #[must_use]
 pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
     let node: &RaftNode = node.downcast_ref()?;
-    let (log, server) = (node.log()?, node.server.as_ref());
+    let log = node.log()?;
+    let server = node.server.as_ref();
     let leader = server.filter(|server| server.is_leader());
     let candidate = server.filter(|server| server.raft.role() == Role::Candidate);
     let machine = node.machine()?;

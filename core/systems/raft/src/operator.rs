@@ -481,7 +481,8 @@ fn set(world: &mut World<PaperRaft>, setting: Setting) {
         let Some(machine) = member.machine_mut() else {
             continue;
         };
-        let (before, after) = (machine.settings, machine.settings.with(setting));
+        let before = machine.settings;
+        let after = machine.settings.with(setting);
         machine.settings = after;
         let starts_timer = after.timers() && !before.timers() || changes_timer(before, after);
         let Some(server) = &mut member.server else {

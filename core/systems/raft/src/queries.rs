@@ -115,7 +115,8 @@ impl Server {
     /// Counts a follower's reply in the leader's term towards the waiting queries. Even a rejection shows that the follower knows of no
     /// later term.
     pub(crate) fn confirm_queries(&mut self, follower: NodeId, round: u64, host: &mut Host<'_>) {
-        let (mut is_news, counts_any) = (false, self.breaks(CountEarlierHeartbeats));
+        let mut is_news = false;
+        let counts_any = self.breaks(CountEarlierHeartbeats);
         for query in &mut self.queries {
             if (query.round <= round || counts_any) && !query.state.confirmed.contains(&follower) {
                 query.state.confirmed.push(follower);

@@ -31,7 +31,10 @@ impl Server {
     /// Reports a new role, term, leader or vote. A new role, term or leader also ends what the node was doing as a leader.
     pub(crate) fn report_role(&mut self, host: &mut Host<'_>) {
         let raft = &self.raft;
-        let (role, term, leader, vote) = (raft.role(), raft.term(), raft.leader(), raft.vote());
+        let role = raft.role();
+        let term = raft.term();
+        let leader = raft.leader();
+        let vote = raft.vote();
         let now = Reported {
             role,
             term,

@@ -21,10 +21,8 @@ impl Server {
     }
 
     pub(crate) fn check_snapshot(&self, through: u64) -> Result<(), ActionError> {
-        let (what, is_applied) = (
-            "the last entry of a snapshot",
-            (1..=self.last_to_include()).contains(&through),
-        );
+        let what = "the last entry of a snapshot";
+        let is_applied = (1..=self.last_to_include()).contains(&through);
         ensure_valid(is_applied, what, "one that the node has applied")?;
         ensure_valid(
             through > self.raft.log().snapshot_index(),

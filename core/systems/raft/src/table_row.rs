@@ -80,7 +80,8 @@ impl LoadedNode {
     /// The row as one word, such as `1,2,4/4/n1/1/4,4,3/up`, with the first six fields in their order. The others follow by name
     /// where they are needed, as in `/snapshot=2`, and a configuration by its index, as in `/3=n1,n2+n2,n3`.
     pub(crate) fn word(&self) -> String {
-        let (log, vote) = (list(&self.log), list(self.vote.as_slice()));
+        let log = list(&self.log);
+        let vote = list(self.vote.as_slice());
         let next_index = list(self.next_index.as_deref().unwrap_or_default());
         let state = if self.is_down { "down" } else { "up" };
         let Self { term, commit, .. } = self;
@@ -113,7 +114,8 @@ impl LoadedNode {
             fields.extend(given.map(|value| format!("{name}={value}")));
         }
         for (index, members) in &self.configurations {
-            let (old, new) = (list(&members.outgoing), list(&members.voters));
+            let old = list(&members.outgoing);
+            let new = list(&members.voters);
             fields.push(format!("{index}={old}+{new}"));
         }
         fields.join("/")

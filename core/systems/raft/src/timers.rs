@@ -134,7 +134,8 @@ impl Server {
     /// Whether the node has heard from the leader of its term within the minimum election timeout. A leader must
     /// have heard from a majority, or else a deposed one could withhold its vote from newer members for ever.
     pub(crate) fn knows_working_leader(&self, now: Micros) -> bool {
-        let (machine, clock) = (&self.machine, self.machine.clock);
+        let machine = &self.machine;
+        let clock = self.machine.clock;
         let least_us = machine.minimum_timeout_us();
         let is_recent = |at: &Micros| shown_us(now - at, clock.rate_ppm()) < least_us;
         let hears =
@@ -173,7 +174,8 @@ impl Server {
         if self.is_leader() || !self.timer_runs() || !self.machine.timeouts.is_empty() {
             return;
         }
-        let (timer, machine) = (&mut self.timer, &mut self.machine);
+        let timer = &mut self.timer;
+        let machine = &mut self.machine;
         if let (Some(mut range), Some(drawn_us), Some(at)) = (
             machine.timeout_range,
             &mut timer.drawn_us,

@@ -145,7 +145,8 @@ impl NodeContents for RedisContents {
             None => format!("primary replicas={}", server.replicas.len()),
             Some(primary) => format!("replica of={primary} up={}", server.is_link_up),
         };
-        let (keys, offset) = (server.data.len(), server.offset);
+        let keys = server.data.len();
+        let offset = server.offset;
         format!("{role} keys={keys} offset={offset}, {sentinel}")
     }
 

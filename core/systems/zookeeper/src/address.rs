@@ -51,7 +51,8 @@ pub(super) fn server_at(port: u16) -> Option<NodeId> {
 /// The configuration of an ensemble, as the node `/zookeeper/config` has it.
 pub(super) fn configuration(nodes: u8) -> String {
     let servers = NodeId::first(nodes).map(|node| {
-        let (quorum, election) = (quorum_port(node), election_port(node));
+        let quorum = quorum_port(node);
+        let election = election_port(node);
         let number = node.number();
         format!("server.{number}={HOST}:{quorum}:{election}:participant\n")
     });

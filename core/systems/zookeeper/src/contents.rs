@@ -73,8 +73,10 @@ impl ListsDeadlines for ZooKeeperContents {
 
 impl NodeContents for ZooKeeperContents {
     fn summary(&self) -> String {
-        let (nodes, sessions) = (self.tree.len(), self.tree.session_count());
-        let (state, zxid) = (&self.state, self.tree.zxid());
+        let nodes = self.tree.len();
+        let sessions = self.tree.session_count();
+        let state = &self.state;
+        let zxid = self.tree.zxid();
         format!("{state} zxid={zxid} nodes={nodes} sessions={sessions}")
     }
 

@@ -12,7 +12,8 @@ pub(super) fn date(ms: u64) -> String {
     let Some(date) = i64::try_from(ms / 1_000).ok().and_then(Date::from_unix) else {
         return date(0);
     };
-    let (weekday, month) = (WEEKDAYS[date.weekday], MONTHS[date.month - 1]);
+    let weekday = WEEKDAYS[date.weekday];
+    let month = MONTHS[date.month - 1];
     format!(
         "{weekday} {month} {:02} {} UTC {}",
         date.day,

@@ -192,7 +192,8 @@ impl Storage {
     /// What is left after a crash, for the server and for frames. The oldest `synced` writes are durable.
     pub(super) fn crash(mut self, synced: usize) -> (Files, DurableState) {
         self.sync(synced, false);
-        let (had, has) = (&self.files, &self.durable);
+        let had = &self.files;
+        let has = &self.durable;
         let first = has.snapshot.changes + 1;
         // A snapshot that was not durable has replaced the beginning of the log, so frames need all of it.
         let is_longer = has.snapshot.changes < had.snapshot.changes;

@@ -174,7 +174,8 @@ impl Gradebook {
     #[doc(hidden)]
     #[must_use]
     pub fn results(&self) -> Results {
-        let (mut roster, mut earned) = (self.roster.clone(), vec![Earned::Undecided; self.total()]);
+        let mut roster = self.roster.clone();
+        let mut earned = vec![Earned::Undecided; self.total()];
         for ((row, student), own) in self.rows.iter().zip(&mut roster.students).zip(&mut earned) {
             student.name.clone_from(&row.name);
             *own = match (row.grade(), Work::from_fragment(&row.link)) {
@@ -239,7 +240,9 @@ impl Gradebook {
 
     /// Marks the next part, or returns the run that has to be replayed for it.
     fn begin_part(&self, current: &mut Current) -> Result<Option<Review>, String> {
-        let (index, work, row) = (current.part, &current.work, &mut current.row);
+        let index = current.part;
+        let work = &current.work;
+        let row = &mut current.row;
         let part = &self.assignment.parts[index];
         let variant = self.assignment.variant(work.student(), part);
         work.explanation(variant)
@@ -279,8 +282,11 @@ impl Gradebook {
     }
 
     fn conclude_task(&mut self, current: &mut Current, review: &Review) {
-        let (index, row, judge) = (current.part, &mut current.row, review.judge());
-        let (part, credit) = (&self.assignment.parts[index], judge.credit());
+        let index = current.part;
+        let row = &mut current.row;
+        let judge = review.judge();
+        let part = &self.assignment.parts[index];
+        let credit = judge.credit();
         row.marks[index].points = Some(Points(credit.share_of(part.points.0)));
         if judge.solved().is_none() {
             row.note_on(index, &judge.missing_at_best());

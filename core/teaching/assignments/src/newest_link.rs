@@ -23,7 +23,9 @@ pub(crate) fn newest<'a>(
     assignment: &Assignment,
     student: &'a Student,
 ) -> Result<Newest<'a>, (Status, String)> {
-    let (mut found, mut damage, mut other) = (Vec::new(), None, None);
+    let mut found = Vec::new();
+    let mut damage = None;
+    let mut other = None;
     for link in &student.links {
         match Work::from_fragment(link) {
             Some(Ok(work)) if work.is_on(&assignment.title) => found.push((work, link)),

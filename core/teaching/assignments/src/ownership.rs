@@ -79,7 +79,8 @@ impl Owners {
 
     /// The status that the name in a row's link gives it, and a note unless all is as expected.
     pub(crate) fn judge(&self, row: usize) -> (Status, Option<String>) {
-        let (person, fit) = (self.person(row), self.fits[row]);
+        let person = self.person(row);
+        let fit = self.fits[row];
         let typed = self.claims[row].typed.as_deref().unwrap_or_default();
         let key = Name::new(typed).key();
         let [named, sharing] = [&self.known_as, &self.claimed_by].map(|rows| {

@@ -124,7 +124,8 @@ impl Assignment {
         let (line, heading) = head[0];
         let (word, names) = named(heading);
         let has_task = !own_task.is_empty();
-        let (text, lines_before) = (joined(own_task), line + head.len() - 1);
+        let text = joined(own_task);
+        let lines_before = line + head.len() - 1;
         let subjects = match &*word {
             "task" if has_task => {
                 let source = TaskSource::Text(text.clone());

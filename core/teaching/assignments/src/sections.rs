@@ -6,7 +6,9 @@ pub(crate) type Line<'a> = (usize, &'a str);
 
 /// The lines before the first part, and then those of each part, beginning with its heading.
 pub(crate) fn sections(text: &str) -> Vec<Vec<Line<'_>>> {
-    let (mut all, mut current, mut is_code) = (Vec::new(), Vec::new(), false);
+    let mut all = Vec::new();
+    let mut current = Vec::new();
+    let mut is_code = false;
     for (number, line) in (1..).zip(text.lines()) {
         is_code ^= ["```", "~~~"]
             .iter()

@@ -53,7 +53,8 @@ struct Dated {
 impl Dated {
     /// Replaces the text. A change counts as newer than what it replaces, even if the clock of this device is slow.
     fn set(&mut self, text: String, now_ms: u64) {
-        (self.text, self.at_ms) = (text, now_ms.max(self.at_ms.saturating_add(1)));
+        self.text = text;
+        self.at_ms = now_ms.max(self.at_ms.saturating_add(1));
     }
 
     fn merge(&mut self, other: &Self) {
@@ -66,7 +67,8 @@ impl Dated {
 impl Entry {
     fn offer_run(&mut self, run: &str, held: usize) {
         if !run.is_empty() && held >= self.held {
-            (self.run, self.held) = (run.to_owned(), held);
+            self.run = run.to_owned();
+            self.held = held;
         }
     }
 }

@@ -39,7 +39,8 @@ pub fn csv_rows(series: &Series, measures: &[Measure]) -> String {
     };
     let parameters = series.case().kind().parameters();
     fields.extend(parameters.iter().map(|it| it.text(series.settings())));
-    let (shared, mut rows) = (fields.join(","), String::new());
+    let shared = fields.join(",");
+    let mut rows = String::new();
     for (trial, measure) in (1_u32..).zip(measures) {
         let time = measure.time_us.map(ms).unwrap_or_default();
         rows += &format!(

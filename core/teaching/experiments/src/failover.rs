@@ -132,7 +132,8 @@ impl Elections {
                 event: NodeEvent::Became { role, term, leader },
             } => {
                 if term > self.term {
-                    (self.term, self.followers) = (term, 0);
+                    self.term = term;
+                    self.followers = 0;
                 }
                 if role == Role::Leader {
                     let at = event.at;

@@ -60,7 +60,8 @@ pub(crate) fn measure(
     let words = command.split(' ').map(str::to_owned).collect();
     cluster.act_at(at, [Action::StartProgram { node, words }]);
     let quiet_at = at + opening.setup.options.tick_us;
-    let (mut measure, mut has_ended) = (Measure::default(), false);
+    let mut measure = Measure::default();
+    let mut has_ended = false;
     cluster.watch(at + limit_us(opening), |event| {
         match event.kind {
             EventKind::Sent { .. } if event.at < quiet_at => measure.messages += 1,

@@ -53,7 +53,8 @@ impl Span {
             .split_once("..")
             .or_else(|| text.split_once(['-', '–']));
         let (min, max) = ends.unwrap_or((text, text));
-        let (min_us, max_us) = (read_ms(min)?, read_ms(max)?);
+        let min_us = read_ms(min)?;
+        let max_us = read_ms(max)?;
         (min_us <= max_us).then_some(Self { min_us, max_us })
     }
 

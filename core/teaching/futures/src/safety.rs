@@ -46,7 +46,8 @@ impl Safety {
         let Some(members) = frame.leader().or(newest).map(|node| &node.configuration) else {
             return Self::InNoLog;
         };
-        let (index, term) = (entry.index(), entry.term());
+        let index = entry.index();
+        let term = entry.term();
         let storing = |node| {
             frame
                 .node(node)

@@ -65,14 +65,16 @@ impl Trials for Futures {
 
     fn measure(&self, number: u32) -> Future {
         let mut world = self.world.fork().expect("it is a copy itself");
-        let (mut frame, mut events) = (self.frame.clone(), Vec::new());
+        let mut frame = self.frame.clone();
+        let mut events = Vec::new();
         for action in self.actions(number) {
             world
                 .act(action, &mut events)
                 .expect("`new` has checked it");
         }
         let mut fate = self.question.write().map(|it| Fate::new(it, &self.setup));
-        let (mut elected, until) = (None, world.now() + self.limit_us());
+        let mut elected = None;
+        let until = world.now() + self.limit_us();
         for _ in 0..MAX_STEPS {
             for event in events.drain(..) {
                 frame.apply(&event);

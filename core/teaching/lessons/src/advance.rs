@@ -13,10 +13,8 @@ pub fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<E
     if !has_own_stops(run, by) {
         return None;
     }
-    let (mut finder, limit) = (
-        Finder::new(by, run.frame().clone()),
-        run.now() + MAX_WAIT_US,
-    );
+    let mut finder = Finder::new(by, run.frame().clone());
+    let limit = run.now() + MAX_WAIT_US;
     while (console.waiting_entry().is_some() || console.advances_time()) && run.now() < limit {
         let until = run.now() + run.setup().options.tick_us;
         let found =
@@ -50,7 +48,8 @@ pub fn begin_write(console: &mut Console, run: &mut Run, node: NodeId, line: &st
 /// Lets the run continue until a condition holds, for at most [`SEARCH_LIMIT_US`]. The condition also gets the number of
 /// events before the world's last step.
 fn run_until(console: &mut Console, run: &mut Run, holds: impl Fn(&Run, u64) -> bool) {
-    let (limit, mut seen) = (run.now() + SEARCH_LIMIT_US, run.trace().len());
+    let limit = run.now() + SEARCH_LIMIT_US;
+    let mut seen = run.trace().len();
     while !holds(run, seen) && run.now() < limit {
         seen = run.trace().len();
         console.poll(run);

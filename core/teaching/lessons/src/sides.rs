@@ -154,7 +154,8 @@ impl SideVoters {
             (side.contains(&node) || bridge == Some(node))
                 && matches!(state, Some(NodeState::Up(_)))
         };
-        let (new, old) = (Tally::of(voters, is_up), Tally::of(outgoing, is_up));
+        let new = Tally::of(voters, is_up);
+        let old = Tally::of(outgoing, is_up);
         let has_majority = |tally: Tally| tally.count >= tally.majority();
         let is_old = has_majority(new) && !outgoing.is_empty() && !has_majority(old);
         Self {

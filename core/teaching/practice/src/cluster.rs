@@ -24,9 +24,11 @@ pub(crate) struct Cluster(Run);
 impl Cluster {
     pub(crate) fn new(nodes: u8) -> Self {
         let mut setup = Setup::of_system(SystemKind::Raft);
-        (setup.nodes, setup.behaviour) = (nodes, BEHAVIOUR);
+        setup.nodes = nodes;
+        setup.behaviour = BEHAVIOUR;
         let latency = &mut setup.network.latency;
-        (latency.min_us, latency.max_us) = (DELAY_US, DELAY_US);
+        latency.min_us = DELAY_US;
+        latency.max_us = DELAY_US;
         setup.disk.sync = DurationRange {
             min_us: DELAY_US,
             max_us: DELAY_US,
@@ -44,7 +46,9 @@ impl Cluster {
         // A question shows none of these, and may have changed commitIndex or the role on which they depend.
         let mut nodes = state.clone();
         for node in &mut nodes {
-            (node.applied, node.match_index, node.votes) = (None, None, None);
+            node.applied = None;
+            node.match_index = None;
+            node.votes = None;
         }
         cluster.tell_all(&Order::Load(nodes));
         if let Some(change) = change {
@@ -87,7 +91,8 @@ impl Cluster {
 
     /// Lets a leader send its entries up to an index, in as many round trips as it takes.
     pub(crate) fn replicate(&mut self, leader: NodeId, to: NodeId, last: u64) -> Vec<Packet> {
-        let (through, once) = (Some(last), false);
+        let through = Some(last);
+        let once = false;
         self.tell(leader, &Order::Replicate { to, through, once })
     }
 
@@ -123,7 +128,8 @@ pub(crate) fn highest_term(state: &State) -> u64 {
 pub(crate) fn restarted(state: &State) -> State {
     let mut nodes = state.clone();
     for node in &mut nodes {
-        (node.commit, node.next_index) = (0, None);
+        node.commit = 0;
+        node.next_index = None;
     }
     nodes
 }

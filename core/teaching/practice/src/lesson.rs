@@ -30,7 +30,8 @@ impl Question {
 
     fn lesson_in(&self, form: LessonForm, say: Say<'_>) -> String {
         let demonstration = self.demonstration();
-        let (title, start) = (say(&self.kind().name()), &demonstration.start);
+        let title = say(&self.kind().name());
+        let start = &demonstration.start;
         let logs = start.split(';').next().unwrap_or_default();
         let mut lesson = LessonWriter::new(&title, &manual_start(start));
         lesson.heading(&say(&wording!("The question")));
@@ -81,7 +82,8 @@ impl Question {
     }
 
     fn options(&self, say: Say<'_>) -> Vec<OfferedAnswer> {
-        let (poll, mistakes) = (self.poll(), self.mistakes());
+        let poll = self.poll();
+        let mistakes = self.mistakes();
         let offered = poll.options().iter().zip(poll.answers());
         let options = offered.map(|(text, answer)| OfferedAnswer {
             text: say(text),

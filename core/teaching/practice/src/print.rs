@@ -38,7 +38,8 @@ impl Question {
         let longest = self.rows().iter().map(|row| row.log().len()).max();
         let indexes = joined(1..=longest.unwrap_or(0), " ");
         let corner = say(&wording!("index"));
-        let (left, width) = (corner.chars().count(), indexes.len());
+        let left = corner.chars().count();
+        let width = indexes.len();
         lines.extend([String::new(), format!("{corner}  {indexes}")]);
         for row in self.rows() {
             let role = row.is_leader().then(|| say(&wording!("leader")));
@@ -72,7 +73,8 @@ impl Question {
     pub fn key_text(&self, say: impl Fn(&Wording) -> String) -> String {
         let mut lines = vec![format!("{} ({})", say(&self.topic().name()), self.id())];
         for (part, value) in self.parts().iter().zip(self.right().values()) {
-            let (label, answer) = (say(part.label()), say(&value.wording()));
+            let label = say(part.label());
+            let answer = say(&value.wording());
             lines.extend(wrapped(&format!("{label}  [{answer}]"), WIDTH));
         }
         for reason in self.reasons() {
@@ -97,7 +99,9 @@ fn numbered(title: &str, texts: impl Iterator<Item = String>) -> String {
 
 /// Lists facts after the head of a line. Those that do not fit continue below the first.
 fn listed(head: String, facts: impl Iterator<Item = String>) -> Vec<String> {
-    let (indent, mut line, mut lines) = (head.chars().count(), head, Vec::new());
+    let indent = head.chars().count();
+    let mut line = head;
+    let mut lines = Vec::new();
     for fact in facts {
         if line.chars().count() > indent {
             line += ", ";

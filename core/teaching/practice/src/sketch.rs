@@ -89,14 +89,16 @@ impl Sketch {
         let Some(winner) = dice.pick(self.followers().filter(can_win)) else {
             return false;
         };
-        (self.leader, self.term) = (winner, self.term + 1);
+        self.leader = winner;
+        self.term = self.term + 1;
         self.moves.push((winner, Move::Stand(self.term)));
         true
     }
 
     /// The leader appends, and replicates to some followers. The first one reaches all, so that no log is empty.
     fn lead(&mut self, dice: &mut Dice) {
-        let (leader, is_first) = (self.leader, self.term == 1);
+        let leader = self.leader;
+        let is_first = self.term == 1;
         let mut own = std::mem::take(&mut self.logs[leader.index()]);
         let drawn = match dice.position(MAX_APPENDED + 1) {
             many if is_first => 1 + many / 2,
@@ -122,7 +124,8 @@ impl Sketch {
     }
 
     fn play(&self, size: u8) -> Played {
-        let (mut cluster, mut first_commit) = (Cluster::new(size), 0);
+        let mut cluster = Cluster::new(size);
+        let mut first_commit = 0;
         for &(node, next) in &self.moves {
             match next {
                 Move::Stand(term) => {

@@ -160,7 +160,8 @@ impl Topology {
     /// Whether two nodes are neighbours in a cluster of this size.
     #[must_use]
     pub fn links(self, one: NodeId, other: NodeId, nodes: u8) -> bool {
-        let (low, high) = (one.min(other).index(), one.max(other).index());
+        let low = one.min(other).index();
+        let high = one.max(other).index();
         let row = Self::row_length(nodes.into());
         match (self, self.children()) {
             _ if low == high => false,

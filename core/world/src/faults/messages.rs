@@ -87,7 +87,8 @@ impl<S: System> World<S> {
         let Some(message) = environment.network.reschedule(slot, arrives_at) else {
             return;
         };
-        let (sent, to) = (message.sent, message.packet.to);
+        let sent = message.sent;
+        let to = message.packet.to;
         if let Some(at) = arrives_at {
             let arrival = message.scheduled_arrival(slot);
             environment.queue.push(at, arrival);

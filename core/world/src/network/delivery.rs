@@ -20,7 +20,8 @@ impl<S: System> World<S> {
         environment.cause = Some(message.sent);
         let Packet { from, to, .. } = message.packet;
         if S::KEEPS_CONNECTIONS {
-            let (connection, sent) = (network.connection(slot, from, to), message.sent);
+            let connection = network.connection(slot, from, to);
+            let sent = message.sent;
             if network.links.is_cut(from, to) || network.has_older(connection, sent) {
                 environment.stall(slot);
             } else {
@@ -78,7 +79,9 @@ impl<S: System> World<S> {
         let Some((in_flight, mut message)) = environment.network.remove(slot) else {
             return;
         };
-        let (sent, packet, copies) = (in_flight.sent, in_flight.packet, in_flight.copies);
+        let sent = in_flight.sent;
+        let packet = in_flight.packet;
+        let copies = in_flight.copies;
         if let Some(measured) = &mut environment.measurements {
             let link = (packet.from, packet.to);
             *measured.received_bytes.entry(link).or_default() += message.size();
@@ -220,7 +223,8 @@ impl<S: Parts> Environment<S> {
             return sent;
         }
         let in_flight = InFlight::new(sent, packet, transmission);
-        let (ends_at, arrival) = (in_flight.ends_at(), in_flight.scheduled_arrival(slot));
+        let ends_at = in_flight.ends_at();
+        let arrival = in_flight.scheduled_arrival(slot);
         self.network.insert(in_flight, message);
         self.queue.push(ends_at, arrival);
         sent
@@ -231,7 +235,8 @@ impl<S: Parts> Environment<S> {
         let Some((in_flight, boxed)) = self.network.remove(slot) else {
             return;
         };
-        let (sent, packet) = (in_flight.sent, in_flight.packet);
+        let sent = in_flight.sent;
+        let packet = in_flight.packet;
         let lost = EventKind::Lost {
             sent,
             packet,

@@ -75,7 +75,8 @@ impl<S: Parts> Environment<S> {
         let Some(message) = self.network.reschedule(slot, None) else {
             return;
         };
-        let (sent, Packet { from, to, .. }) = (message.sent, message.packet);
+        let sent = message.sent;
+        let Packet { from, to, .. } = message.packet;
         self.emit(EventKind::Rerouted {
             sent,
             slot,

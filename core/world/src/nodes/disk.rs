@@ -63,7 +63,8 @@ impl Disk {
 
     pub(crate) fn reseed(&mut self, seed: u64, node: NodeId) {
         let fresh = Self::new(self.sync, seed, node);
-        (self.random, self.database_random) = (fresh.random, fresh.database_random);
+        self.random = fresh.random;
+        self.database_random = fresh.database_random;
     }
 
     pub(crate) fn is_full(&self) -> bool {

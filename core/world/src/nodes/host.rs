@@ -213,10 +213,8 @@ impl<S: Parts> NodeHost<'_, S> {
     /// Sends a message that the user has decided to hold.
     pub fn send_and_hold(&mut self, to: NodeId, message: &mut S::Message) {
         let environment = &mut *self.environment;
-        let (packet, slot) = (
-            message.packet(self.node, to),
-            environment.network.next_slot(),
-        );
+        let packet = message.packet(self.node, to);
+        let slot = environment.network.next_slot();
         // With any later arrival, the message is held at the very start of its way.
         let transmission = Transmission::undisturbed(environment.now + 1);
         let sent = environment.send_message(packet, &transmission, message);

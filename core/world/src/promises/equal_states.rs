@@ -135,7 +135,8 @@ mod tests {
     fn differences(places: u64, lag: u64, damage: impl Fn(u64, &mut State)) -> Vec<u64> {
         let [one, two] = [1, 2].map(|number| NodeId::new(number).unwrap());
         let mut states = EqualStates::default();
-        let (mut first, mut second) = (State::new(), State::new());
+        let mut first = State::new();
+        let mut second = State::new();
         let mut found = Vec::new();
         for now in 0..places + lag {
             if now < places {

@@ -44,7 +44,8 @@ pub fn copy_raft<T: Storage + Clone>(original: &Raft<T>, copy: &mut Raft<T>) {
     copy.pre_vote = original.pre_vote;
     copy.priority = original.priority;
 
-    let (from, to) = (&original.raft_log, &mut copy.raft_log);
+    let from = &original.raft_log;
+    let to = &mut copy.raft_log;
     to.store.clone_from(&from.store);
     to.unstable.snapshot.clone_from(&from.unstable.snapshot);
     to.unstable.entries.clone_from(&from.unstable.entries);

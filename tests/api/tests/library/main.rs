@@ -59,7 +59,8 @@ impl Package {
         if is_full() {
             return printed(self.cargo("run").arg("--").args(arguments));
         }
-        let (core, file) = (compiled_core(), self.0.path().join("program"));
+        let core = compiled_core();
+        let file = self.0.path().join("program");
         let mut rustc = Command::new("rustc");
         rustc
             .current_dir(root())

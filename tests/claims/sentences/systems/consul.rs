@@ -101,7 +101,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["systems/elected(node, term) system!=zookeeper"],
         holds: |moment, args| {
-            let (leader, term) = (moment.node(args.node(0)), args.number(1));
+            let leader = moment.node(args.node(0));
+            let term = args.number(1);
             leader.role() == Some(Role::Leader)
                 && leader.term == term
                 && is_majority(&leader.configuration, |voter| {

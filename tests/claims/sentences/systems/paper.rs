@@ -100,7 +100,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["events/committed(node, index)"],
         holds: |moment, args| {
-            let (node, index) = (args.node(0), args.number(1));
+            let node = args.node(0);
+            let index = args.number(1);
             moment.was(node).commit < index && moment.node(node).commit == index
         },
     },

@@ -50,7 +50,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["systems/restarted(node)"],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             was.state == NodeState::Down && is.role().is_some() && was.log == is.log
         },
     },
@@ -84,7 +85,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["servers/old-leader(old, new)"],
         holds: |moment, args| {
             let node = |place| moment.shown.node(args.node(place)).expect("it exists");
-            let (old, new) = (node(0), node(1));
+            let old = node(0);
+            let new = node(1);
             // With a changed rule, a term can have two leaders.
             let may_share = !moment.shown.changed_rules().is_empty();
             old.role() == Some(Role::Leader)
@@ -159,7 +161,8 @@ fn behind(moment: &Moment<'_>, value: Option<&str>) -> Vec<Vec<NodeId>> {
     let all: BTreeSet<String> = running().flat_map(|node| keys(node).into_keys()).collect();
     let behind = all.into_iter().map(|key| {
         let behind = running().filter(|node| {
-            let (old, new) = (keys(node).remove(&key), newest.get(&key));
+            let old = keys(node).remove(&key);
+            let new = newest.get(&key);
             let is_shown = value.map(held_value).is_none_or(|(is_key, value)| {
                 is_key(key.as_bytes()) && old.as_deref() == Some(value)
             });

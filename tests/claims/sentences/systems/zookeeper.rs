@@ -33,7 +33,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             "systems/truncated(node, entry) system!=redis",
         ],
         holds: |moment, args| {
-            let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
+            let was = moment.was(args.node(0));
+            let is = moment.node(args.node(0));
             // The leader has just sent a message.
             let trace = moment.run.trace();
             let cause = trace.get(trace.trigger(moment.id));
@@ -51,7 +52,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["systems/elected(node, term) system=zookeeper"],
         holds: |moment, args| {
-            let (leader, epoch) = (moment.node(args.node(0)), args.number(1));
+            let leader = moment.node(args.node(0));
+            let epoch = args.number(1);
             let has_epoch = |node: &&Rc<NodeFrame>| {
                 node.contents
                     .as_ref()

@@ -27,7 +27,8 @@ const LINES_PER_SESSION: u64 = 40;
 
 /// Runs this number of lines, prints each with different output, and how many are equal.
 pub(crate) fn count(lines: u64, seed: u64) -> Result<ExitCode> {
-    let (mut line_count, mut different) = (0, 0);
+    let mut line_count = 0;
+    let mut different = 0;
     for number in 0..lines.div_ceil(LINES_PER_SESSION) {
         let count = LINES_PER_SESSION.min(lines - number * LINES_PER_SESSION);
         let session = nth_session(seed, number, count);

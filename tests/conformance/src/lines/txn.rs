@@ -63,7 +63,8 @@ fn compare(random: &mut Random) -> String {
         "value", "version", "create", "mod", "foo", "", "VALUE",
     ];
     const RESULTS: [&str; 10] = ["=", "=", "=", "!=", "<", ">", "<", ">", "==", "<="];
-    let (target, key) = (choose(random, &TARGETS), choose(random, &KEYS));
+    let target = choose(random, &TARGETS);
+    let key = choose(random, &KEYS);
     let result = choose(random, &RESULTS);
     let with = if target.starts_with('v') && !target.starts_with("ver") {
         choose(random, &VALUES).to_owned()

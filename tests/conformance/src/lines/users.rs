@@ -68,7 +68,8 @@ fn user_flags(random: &mut Random) -> &'static str {
 
 /// A random line about users, roles and permissions.
 pub(crate) fn line(random: &mut Random) -> Line {
-    let (user, role) = (choose(random, &USERS), choose(random, &ROLES));
+    let user = choose(random, &USERS);
+    let role = choose(random, &ROLES);
     match random.below(20) {
         0 => Line::of(&format!("user add {user}:{}pw", &user[..1])),
         1 => typed_password(&format!("user add {user} --interactive=false"), random),

@@ -14,7 +14,8 @@ const REQUESTS: usize = 150;
 fn every_response_is_the_same_as_the_models() {
     for seed in 0..HISTORIES {
         let mut random = Random::new(seed);
-        let (mut catalog, mut model) = (Catalog::new(), Model::new());
+        let mut catalog = Catalog::new();
+        let mut model = Model::new();
         for number in 0..REQUESTS {
             let request = random_request(&mut random, model.revision());
             let expected = apply_to_model(&mut model, &request);
@@ -95,7 +96,8 @@ fn compaction_does_not_change_later_revisions() {
     let mut shorter = 0;
     for seed in 0..HISTORIES {
         let mut random = Random::new(seed);
-        let (mut whole, mut compacted) = (Catalog::new(), Catalog::new());
+        let mut whole = Catalog::new();
+        let mut compacted = Catalog::new();
         for _ in 0..REQUESTS {
             let request = random_request(&mut random, whole.revision());
             let changed = !matches!(

@@ -83,7 +83,8 @@ impl Model {
         }
         let mut txn = self.start_txn();
         let response = txn.put(request)?;
-        let (keyspace, changes) = (txn.keyspace, txn.changes);
+        let keyspace = txn.keyspace;
+        let changes = txn.changes;
         self.commit(keyspace, changes);
         Ok(response)
     }
@@ -91,7 +92,8 @@ impl Model {
     pub(crate) fn delete_range(&mut self, request: &DeleteRangeRequest) -> DeleteRangeResponse {
         let mut txn = self.start_txn();
         let response = txn.delete_range(request);
-        let (keyspace, changes) = (txn.keyspace, txn.changes);
+        let keyspace = txn.keyspace;
+        let changes = txn.changes;
         self.commit(keyspace, changes);
         response
     }
@@ -105,7 +107,8 @@ impl Model {
         txn.check(request)?;
         let mut response = txn.txn(request)?;
         response.header = header(txn.current_revision());
-        let (keyspace, changes) = (txn.keyspace, txn.changes);
+        let keyspace = txn.keyspace;
+        let changes = txn.changes;
         self.commit(keyspace, changes);
         Ok(response)
     }
@@ -120,7 +123,8 @@ impl Model {
                 ..DeleteRangeRequest::default()
             });
         }
-        let (keyspace, changes) = (txn.keyspace, txn.changes);
+        let keyspace = txn.keyspace;
+        let changes = txn.changes;
         self.commit(keyspace, changes);
         Ok(())
     }
@@ -245,7 +249,8 @@ impl ModelTxn<'_> {
                 )
             })
             .filter(|kv| {
-                let (min, max) = (request.min_create_revision, request.max_create_revision);
+                let min = request.min_create_revision;
+                let max = request.max_create_revision;
                 bounds(kv.create_revision, min, max)
             })
             .collect();

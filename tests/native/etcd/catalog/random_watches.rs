@@ -33,7 +33,8 @@ fn watchers_receive_every_change_that_was_not_compacted() {
 
 fn run_with_watchers(seed: u64) {
     let mut random = Random::new(seed);
-    let (mut watched, mut model) = (WatchedCatalog::default(), Model::new());
+    let mut watched = WatchedCatalog::default();
+    let mut model = Model::new();
     let mut watchers: Vec<Watcher> = Vec::new();
     for _ in 0..200 {
         let request = random_request(&mut random, model.revision());

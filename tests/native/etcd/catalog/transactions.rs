@@ -56,7 +56,8 @@ fn a_transaction_cannot_put_a_key_twice() {
         Ok(())
     );
     assert_eq!(check(all([op(delete("z", "b")), op(put("z", ""))])), Ok(()));
-    let (puts, deletes) = (vec![op(put("a", ""))], vec![op(delete("a", ""))]);
+    let puts = vec![op(put("a", ""))];
+    let deletes = vec![op(delete("a", ""))];
     assert_eq!(
         check(all([inner(puts.clone()), inner(deletes.clone())])),
         Ok(())
@@ -115,7 +116,8 @@ fn nested_operations_are_validated() {
     both.ignore_value = true;
     assert_eq!(check(all([op(all([op(both)]))])), Err(Error::ValueProvided));
     let mut leased = put("a", "x");
-    (leased.lease, leased.ignore_lease) = (1, true);
+    leased.lease = 1;
+    leased.ignore_lease = true;
     assert_eq!(check(all([op(leased)])), Err(Error::LeaseProvided));
 }
 
@@ -243,7 +245,8 @@ fn leases_are_granted_as_in_etcd() {
     assert_eq!(ids, [-5, 7, 8, 11, 12]);
     assert_eq!(Catalog::decode(&catalog.encode()), Some(catalog.clone()));
     let mut leased = put("nokey", "");
-    (leased.lease, leased.ignore_value) = (99, true);
+    leased.lease = 99;
+    leased.ignore_value = true;
     assert_eq!(catalog.write().put(&leased), Err(Error::LeaseNotFound));
     assert_eq!(catalog.revoke_lease(99, None), Err(Error::LeaseNotFound));
 }
@@ -261,8 +264,12 @@ fn alarms_are_a_set_of_members_and_kinds() {
         alarms.map(|up| (up.member_id, up.alarm)).collect()
     };
     let mut catalog = Catalog::new();
-    let (get, activate, deactivate) = (0, 1, 2);
-    let (none, space, corrupt) = (AlarmType::None, AlarmType::NoSpace, AlarmType::Corrupt);
+    let get = 0;
+    let activate = 1;
+    let deactivate = 2;
+    let none = AlarmType::None;
+    let space = AlarmType::NoSpace;
+    let corrupt = AlarmType::Corrupt;
     assert_eq!(alarm(&mut catalog, activate, 9, space), [(9, 1)]);
     assert_eq!(alarm(&mut catalog, activate, 9, space), [(9, 1)]);
     assert_eq!(alarm(&mut catalog, activate, 3, corrupt), [(3, 2)]);

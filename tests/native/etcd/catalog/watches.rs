@@ -63,7 +63,8 @@ fn event_text(event: &Event) -> String {
         .as_ref()
         .map(|before| format!("<{}", text(&before.value)));
     let sign = if event.r#type == 1 { "-" } else { "=" };
-    let (key, value) = (text(&kv.key), text(&kv.value));
+    let key = text(&kv.key);
+    let value = text(&kv.value);
     format!(
         "{key}{sign}{value}{}@{}",
         before.unwrap_or_default(),

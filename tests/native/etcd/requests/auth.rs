@@ -150,7 +150,8 @@ fn auth_requires_a_root_user_and_can_be_disabled_by_root() {
 #[test]
 fn requests_are_allowed_by_the_users_roles() {
     let mut lab = lab_with_auth(2);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     for wrong in [("alice", "nope"), ("zed", "pw")] {
         let result = authenticate(&mut lab, follower, wrong.0, wrong.1);
         assert_eq!(result, Err(Error::AuthFailed));
@@ -213,7 +214,8 @@ fn requests_are_allowed_by_the_users_roles() {
 #[test]
 fn tokens_expire_and_are_invalidated_by_password_changes_and_restarts() {
     let mut lab = lab_with_auth(3);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let mut alice = authenticate(&mut lab, follower, "alice", "pw").unwrap();
     let root = authenticate(&mut lab, leader, "root", "secret").unwrap();
     call_with_token(&mut lab, follower, &alice, get("/b")).unwrap();
@@ -310,7 +312,8 @@ fn a_member_waits_for_the_entry_that_creates_a_token() {
 #[test]
 fn a_write_fails_after_a_concurrent_role_change() {
     let mut lab = lab_with_auth(5);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let alice = authenticate(&mut lab, follower, "alice", "pw").unwrap();
     let root = authenticate(&mut lab, leader, "root", "secret").unwrap();
     lab.run_for(SECOND);

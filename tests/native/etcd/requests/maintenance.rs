@@ -14,7 +14,8 @@ use super::{SECOND, alarm, compact, grant, isolate, range_op, status, txn};
 #[test]
 fn status_reports_the_state_of_the_member() {
     let mut lab = Lab::with_leader(3, 6);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.call(leader, put("/a", "1")).unwrap();
     lab.run_for(SECOND);
     let leader_id = member_id(leader.number().into());
@@ -96,7 +97,8 @@ fn a_snapshot_contains_the_catalog() {
 #[test]
 fn move_leader_responds_after_the_transfer() {
     let mut lab = Lab::with_leader(3, 9);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let to = |id| Request::MoveLeader(MoveLeaderRequest { target_id: id });
     let of = |node: NodeId| to(member_id(node.number().into()));
     assert_eq!(lab.call(follower, of(leader)), Err(Error::NotLeader));

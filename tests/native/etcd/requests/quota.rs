@@ -37,7 +37,8 @@ fn a_full_cluster_accepts_writes_again_after_defragmentation() {
     setup.options.quota_bytes = 3_000;
     let mut lab = Lab::with_setup(setup, 4);
     lab.until("a leader", |frame| frame.leader().is_some());
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let large = "x".repeat(500);
     for _ in 0..3 {
         lab.call(follower, put("/a", &large)).unwrap();
@@ -96,7 +97,8 @@ fn a_full_cluster_accepts_writes_again_after_defragmentation() {
 #[test]
 fn a_corrupt_alarm_allows_only_reads() {
     let mut lab = Lab::with_leader(3, 8);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.call(follower, put("/a", "1")).unwrap();
     lab.call(follower, grant(5)).unwrap();
     let corrupt = |action: AlarmAction| {

@@ -58,7 +58,8 @@ fn last_index(lab: &mut Lab, node: NodeId) -> u64 {
 #[test]
 fn a_transaction_is_one_log_entry_and_one_revision() {
     let mut lab = Lab::with_leader(3, 1);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let before = last_index(&mut lab, leader);
     let both = txn(
         vec![is_missing("/a")],
@@ -88,7 +89,8 @@ fn a_transaction_is_one_log_entry_and_one_revision() {
 #[test]
 fn a_read_only_transaction_creates_no_log_entry() {
     let mut lab = Lab::with_leader(3, 2);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     lab.call(leader, put("/a", "1")).unwrap();
     lab.run_for(SECOND);
     let before = last_index(&mut lab, leader);
@@ -151,7 +153,8 @@ fn only_one_of_several_concurrent_transactions_creates_a_key() {
 #[test]
 fn a_compaction_applies_to_every_node() {
     let mut lab = Lab::with_leader(3, 3);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     for value in ["1", "2", "3"] {
         lab.call(leader, put("/a", value)).unwrap();
     }

@@ -62,7 +62,8 @@ fn all_keys(start_revision: i64) -> WatchCreateRequest {
 
 #[test]
 fn watchers_receive_the_complete_history_despite_random_faults() {
-    let (seeds, mut broken_streams) = (sample(3, 0..25), 0);
+    let seeds = sample(3, 0..25);
+    let mut broken_streams = 0;
     for &seed in &seeds {
         let mut dice = Dice::new(seed);
         let mut lab = Lab::with_setup(chaos::setup(), seed);

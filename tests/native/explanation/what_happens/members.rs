@@ -12,7 +12,8 @@ fn change(lab: &mut Lab, wanted: MembershipChange) -> Result<Option<Preparation>
 #[test]
 fn changes_succeed_one_after_the_other_from_the_start_of_a_run() {
     for nodes in 1..=6 {
-        let (mut lab, new) = (Lab::new(nodes, 7), n(nodes + 1));
+        let mut lab = Lab::new(nodes, 7);
+        let new = n(nodes + 1);
         let first = change(&mut lab, Add(new, true)).expect("it waits");
         assert_eq!(matches!(first, Some(Preparation::Waited(_))), nodes > 1);
         for next in [Promote(new), Remove(n(1)), Add(n(1), false), Remove(new)] {

@@ -41,12 +41,14 @@ fn ask(run: &mut Run, question: WhatIf) {
 
 /// Asks each question that is offered at the end of a run, in a copy of its own, and returns the complaints.
 fn complaints(run: &Run) -> Vec<String> {
-    let (setup, seed) = (run.setup(), run.recording().seed);
+    let setup = run.setup();
+    let seed = run.recording().seed;
     let complaint = |question| {
         let mut copy = Run::replay(run.recording()).expect("it was recorded");
         copy.advance(run.now());
         let what = outcomes::check(question, &mut copy).err()?;
-        let (system, nodes) = (setup.system_kind(), setup.nodes);
+        let system = setup.system_kind();
+        let nodes = setup.nodes;
         Some(format!(
             "{question:?}, {system:?}, {nodes} nodes, seed {seed}: {what}"
         ))
@@ -150,7 +152,8 @@ fn long_after(system: SystemKind, questions: &[WhatIf]) -> (Run, NodeId) {
 }
 
 fn replicas(run: &Run) -> usize {
-    let (key, nodes) = (first_key(run.setup().system_kind()), &run.frame().nodes);
+    let key = first_key(run.setup().system_kind());
+    let nodes = &run.frame().nodes;
     nodes
         .iter()
         .filter(|node| node.value(key).is_some())

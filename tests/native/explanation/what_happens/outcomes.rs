@@ -30,7 +30,8 @@ struct Aftermath<'a> {
 
 /// Asks a question, lets time pass, and names what is amiss.
 pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
-    let (first, values) = (run.action_count(), fresh_values(run).take(2).collect());
+    let first = run.action_count();
+    let values = fresh_values(run).take(2).collect();
     let arranged = Arrangement::Question(question)
         .play(run)
         .map_err(|error| format!("{error:?}"))?;
@@ -162,7 +163,9 @@ impl Aftermath<'_> {
     }
 
     fn check_faults(&self, question: WhatIf) -> Result<(), &'static str> {
-        let (shown, end, network) = (&self.shown, self.run.frame(), &self.run.setup().network);
+        let shown = &self.shown;
+        let end = self.run.frame();
+        let network = &self.run.setup().network;
         let mut links = shown.links.iter().map(|(_, _, link)| link);
         match question {
             WhatIf::Restart => {
@@ -188,7 +191,9 @@ impl Aftermath<'_> {
     }
 
     fn check_writes(&self, question: WhatIf, leader: &NodeFrame) -> Result<(), &'static str> {
-        let (shown, end, value) = (&self.shown, self.run.frame(), &self.values[0]);
+        let shown = &self.shown;
+        let end = self.run.frame();
+        let value = &self.values[0];
         let majority = leader.configuration.voters.len() / 2 + 1;
         let disks = |frame: &Frame| count(frame, |node| has_logged(node, value));
         let has_crashed = is_down(&shown.nodes[leader.node.index()]);
@@ -247,8 +252,11 @@ impl Aftermath<'_> {
     }
 
     fn check_others(&self, question: WhatIf, old: &NodeFrame) -> Result<(), &'static str> {
-        let (shown, end, target) = (&self.shown, self.run.frame(), self.target());
-        let (leader, next) = (shown.leader().map_or(old, |own| &**own), old.term + 1);
+        let shown = &self.shown;
+        let end = self.run.frame();
+        let target = self.target();
+        let leader = shown.leader().map_or(old, |own| &**own);
+        let next = old.term + 1;
         let has_caught_up = || end.nodes[target.node.index()].applied >= leader.commit;
         let voters = end
             .followed_leader()

@@ -29,7 +29,8 @@ impl Stage {
     }
 
     fn print(&mut self, node: u8, line: &Value, is_error: bool) {
-        let (node, line) = (n(node), line.to_string());
+        let node = n(node);
+        let line = line.to_string();
         self.act(Action::Output {
             node,
             line,
@@ -107,7 +108,8 @@ fn value(value: u64) -> Value {
 #[test]
 fn a_confirmed_write_is_followed_to_the_node_that_drops_it() {
     let mut stage = Stage::new();
-    let (one, two) = (stage.client(1), stage.client(2));
+    let one = stage.client(1);
+    let two = stage.client(2);
     stage.report(1, "leader", 1, &[]);
     stage.ask(one, "write 1 4", ok(), |stage| {
         stage.report(1, "leader", 1, &["write 4"]);
@@ -197,7 +199,8 @@ fn a_forgotten_log_is_a_loss() {
 #[test]
 fn a_silent_program_is_explained_by_its_clients() {
     let mut stage = Stage::new();
-    let (one, two) = (stage.client(1), stage.client(2));
+    let one = stage.client(1);
+    let two = stage.client(2);
     stage.ask(one, "write 1 5", ok(), |_| {});
     let missing = json!({"type": "error", "code": 20, "text": "no such key"});
     stage.ask(two, "read 1", missing, |_| {});
@@ -222,7 +225,8 @@ fn a_silent_program_is_explained_by_its_clients() {
 #[test]
 fn an_old_leader_misses_a_write_that_is_kept() {
     let mut stage = Stage::new();
-    let (one, two) = (stage.client(1), stage.client(2));
+    let one = stage.client(1);
+    let two = stage.client(2);
     stage.report(1, "leader", 1, &["write 4"]);
     stage.report(2, "leader", 2, &["write 4"]);
     stage.ask(two, "write 1 5", ok(), |stage| {

@@ -349,7 +349,8 @@ fn a_lease_is_not_revoked_before_its_time() {
         let request = InternalRaftRequest::new(index, operation);
         LogEntry::normal(index, 1, request.encode_to_vec().into())
     };
-    let (id, ttl) = (7, 3);
+    let id = 7;
+    let ttl = 3;
     let grant = LeaseGrantRequest { id, ttl };
     let mut history = History::default();
     history.leads(1, 1);

@@ -133,7 +133,8 @@ impl History {
     }
 
     pub(crate) fn starts(&mut self, node: u8, term: u64) -> EventId {
-        let (vote, commit) = (None, 0);
+        let vote = None;
+        let commit = 0;
         self.node_event(node, NodeEvent::Started { term, vote, commit })
     }
 
@@ -206,7 +207,8 @@ pub(crate) fn change(revision: i64, key: &str, value: &str) -> Version {
         version: 1,
         lease: 0,
     };
-    let (sub, deleted) = (0, false);
+    let sub = 0;
+    let deleted = false;
     Version { kv, sub, deleted }
 }
 

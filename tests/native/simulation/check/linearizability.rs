@@ -38,7 +38,8 @@ impl Done {
     fn random(random: &mut XorShift, values: &Values) -> Self {
         let key = usize::from(random.roll(2) == 0);
         let mut value = || u8::try_from(random.roll(3)).expect("it is small");
-        let (old, new) = (value(), value());
+        let old = value();
+        let new = value();
         let compared = usize::from(random.roll(2) == 0);
         match random.roll(10) {
             0..3 => Self::Get(key, values[key]),

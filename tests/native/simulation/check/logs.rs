@@ -66,7 +66,8 @@ fn entries_after_a_snapshot_are_compared_and_older_ones_are_not() {
     let all: Vec<&LogEntry> = log.iter().collect();
     history.appends(1, &all);
     history.commits(1, 4);
-    let (snapshot, first) = (3, 3);
+    let snapshot = 3;
+    let first = 3;
     history.node_event(1, NodeEvent::Compacted { snapshot, first });
     history.restores(2, 3, 1, &catalog(&[]));
     history.appends(2, &[&entry(4, 1, "k"), &entry(5, 1, "k")]);

@@ -283,10 +283,8 @@ fn client_operations_are_recorded_with_their_outcome() {
     assert_eq!(ids, [write, read, refused, unknown, open]);
     let outcomes: Vec<_> = history.operations().map(ClientOperation::outcome).collect();
     let ok = Some(OperationOutcome::Ok);
-    let (failed, unknown_outcome) = (
-        Some(OperationOutcome::Failed),
-        Some(OperationOutcome::Unknown),
-    );
+    let failed = Some(OperationOutcome::Failed);
+    let unknown_outcome = Some(OperationOutcome::Unknown);
     assert_eq!(outcomes, [ok, ok, failed, unknown_outcome, None]);
 
     let read = history.get(read).expect("the operation is kept");

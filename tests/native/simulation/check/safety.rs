@@ -46,7 +46,8 @@ fn one_leader_per_term_is_valid() {
 #[test]
 fn a_leader_must_not_overwrite_an_entry() {
     let mut history = History::default();
-    let (had, has) = (entry(2, 1, "had"), entry(2, 2, "has"));
+    let had = entry(2, 1, "had");
+    let has = entry(2, 2, "has");
     history.appends(1, &[&entry(1, 1, "a"), &had]);
     history.leads(1, 2);
     let event = history.appends(1, &[&has]);
@@ -61,7 +62,9 @@ fn a_leader_must_not_overwrite_an_entry() {
 #[test]
 fn a_leader_must_not_delete_entries() {
     let mut history = History::default();
-    let (a, b, c) = (entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c"));
+    let a = entry(1, 1, "a");
+    let b = entry(2, 1, "b");
+    let c = entry(3, 1, "c");
     history.leads(1, 1);
     history.appends(1, &[&a, &b, &c]);
     let event = history.appends(1, &[&b]);
@@ -84,7 +87,8 @@ fn a_leader_must_not_replace_its_log_by_an_older_snapshot() {
 #[test]
 fn followers_and_former_leaders_can_overwrite_entries() {
     let mut history = History::default();
-    let (old, new) = (entry(1, 1, "old"), entry(1, 2, "new"));
+    let old = entry(1, 1, "old");
+    let new = entry(1, 2, "new");
     for leader in 1..=2 {
         history.leads(leader, u64::from(leader));
         history.appends(leader, &[&old, &entry(2, 1, "more")]);
@@ -109,7 +113,8 @@ fn followers_and_former_leaders_can_overwrite_entries() {
 #[test]
 fn a_leader_can_rewrite_an_identical_entry() {
     let mut history = History::default();
-    let (a, b) = (entry(1, 1, "a"), entry(2, 1, "b"));
+    let a = entry(1, 1, "a");
+    let b = entry(2, 1, "b");
     history.leads(1, 1);
     history.appends(1, &[&a]);
     history.appends(1, &[&entry(1, 1, "a"), &b]);
@@ -119,7 +124,8 @@ fn a_leader_can_rewrite_an_identical_entry() {
 #[test]
 fn a_new_leader_without_a_committed_entry_violates_leader_completeness() {
     let mut history = History::default();
-    let (a, b) = (entry(1, 1, "a"), entry(2, 1, "b"));
+    let a = entry(1, 1, "a");
+    let b = entry(2, 1, "b");
     history.leads(1, 1);
     history.appends(1, &[&a, &b]);
     history.appends(2, &[&a]);
@@ -138,7 +144,9 @@ fn a_new_leader_without_a_committed_entry_violates_leader_completeness() {
 #[test]
 fn figure_8_violates_leader_completeness() {
     let mut history = History::default();
-    let (one, two, three) = (entry(1, 1, "1"), entry(2, 2, "2"), entry(2, 3, "3"));
+    let one = entry(1, 1, "1");
+    let two = entry(2, 2, "2");
+    let three = entry(2, 3, "3");
     for node in 1..=5 {
         history.appends(node, &[&one]);
     }
@@ -268,7 +276,8 @@ fn different_changes_by_one_entry_violate_state_machine_safety() {
 #[test]
 fn a_restarted_node_must_apply_the_same_entries() {
     let mut history = History::default();
-    let (a, b) = (entry(1, 1, "a"), entry(1, 2, "b"));
+    let a = entry(1, 1, "a");
+    let b = entry(1, 2, "b");
     history.appends(1, &[&a]);
     history.applies(1, 1, &[]);
     history.crashes(1, 1, 2, &[]);
@@ -336,7 +345,9 @@ fn entries_after_a_snapshot_are_compared() {
 #[test]
 fn losing_unsynced_entries_violates_nothing() {
     let mut history = History::default();
-    let (a, lost, new) = (entry(1, 1, "a"), entry(2, 1, "lost"), entry(2, 2, "new"));
+    let a = entry(1, 1, "a");
+    let lost = entry(2, 1, "lost");
+    let new = entry(2, 2, "new");
     history.leads(1, 1);
     history.appends(1, &[&a]);
     history.appends(2, &[&a]);
@@ -459,7 +470,8 @@ fn gaps_in_the_events_are_tolerated() {
     history.applies(1, 9, &[]);
     history.restores(3, 9, 1, &catalog(&[("a", "1")]));
     history.applies(2, 11, &[]);
-    let (snapshot, first) = (70, 60);
+    let snapshot = 70;
+    let first = 60;
     history.node_event(1, NodeEvent::Compacted { snapshot, first });
     history.appends(1, &[&entry(60, 1, "c")]);
     history.crashes(2, 1, 0, &[]);

@@ -89,7 +89,8 @@ fn a_delayed_message_arrives_later() {
     let heartbeat = wait_for_message(&mut lab, "a heartbeat", |packet| {
         packet.kind == MessageKind::Heartbeat
     });
-    let (sent, at) = (heartbeat.sent, heartbeat.arrives_at.unwrap());
+    let sent = heartbeat.sent;
+    let at = heartbeat.arrives_at.unwrap();
     let faults = [
         MessageFault::Delay(300_000),
         MessageFault::Hold,
@@ -160,7 +161,8 @@ fn a_manual_change_does_not_move_a_message() {
     let heartbeat = wait_for_message(&mut lab, "a heartbeat", |packet| {
         packet.kind == MessageKind::Heartbeat
     });
-    let (sent, arrives_at) = (heartbeat.sent, heartbeat.arrives_at.unwrap());
+    let sent = heartbeat.sent;
+    let arrives_at = heartbeat.arrives_at.unwrap();
     assert!(heartbeat.progress(heartbeat.sent_at) == 0.0 && heartbeat.progress(arrives_at) == 1.0);
     let middle = u64::midpoint(heartbeat.sent_at, arrives_at);
     lab.run.advance(middle);

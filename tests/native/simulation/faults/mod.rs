@@ -87,7 +87,8 @@ fn impossible_faults_are_refused_and_change_nothing() {
     let clock = |node, change| Action::Clock { node, change };
     let link = |from, to, change| Action::Link { from, to, change };
     let mut lab = Lab::with_leader(3, 10);
-    let (node, none) = (n(1), n(4));
+    let node = n(1);
+    let none = n(4);
     let bounds = |what, allowed| ActionError::OutOfBounds { what, allowed };
     let span = |min_us, max_us| DurationRange { min_us, max_us };
     let sent = EventId(1_000_000);
@@ -196,7 +197,8 @@ fn a_paused_or_crashed_node_refuses_faults() {
 #[test]
 fn the_timeline_marks_faults_and_halts() {
     let mut lab = Lab::with_leader(3, 22);
-    let (leader, node) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let node = lab.follower();
     partition(&mut lab, &[&[leader]]);
     lab.act(Action::Heal);
     lab.act(Action::Pause { node });

@@ -78,7 +78,8 @@ fn finish_switch(branches: &mut Branches) {
 fn an_action_in_the_past_forks_the_run() {
     for seed in 0..5 {
         let run = random_run(seed, 8_000, TraceLimits::default());
-        let (parent_hash, parent_recording) = (trace_hash(&run), run.recording().clone());
+        let parent_hash = trace_hash(&run);
+        let parent_recording = run.recording().clone();
         let mut branches = Branches::new(run, "main").expect("the name is valid");
         let id = EventId(2_000 + Dice::new(seed).roll(4_000));
         let frame_at_event = branches

@@ -59,7 +59,8 @@ fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
 }
 
 fn name(run: &Run) -> String {
-    let (system, seed) = (run.setup().system_kind().name(), run.recording().seed);
+    let system = run.setup().system_kind().name();
+    let seed = run.recording().seed;
     format!("{system}, seed {seed}")
 }
 
@@ -148,7 +149,8 @@ fn frames_show_the_progress_that_leaders_hold() {
 /// A message has the same fields when it is sent, while it is in flight, and when it arrives or is lost.
 #[test]
 fn a_message_keeps_its_hint_on_its_way() {
-    let (mut hints, mut transfers) = (0, 0);
+    let mut hints = 0;
+    let mut transfers = 0;
     let judge = |run: &Run| {
         for_each_event(run, |event, _, after| {
             let Some(message) = event.message() else {
@@ -234,7 +236,8 @@ fn the_reply_to_an_append_fits_the_log() {
                 continue;
             };
             let node = &step.before;
-            let (index, term) = (u64::from(append.index), u64::from(append.term));
+            let index = u64::from(append.index);
+            let term = u64::from(append.term);
             let is_checked = term >= node.term && index >= node.commit.max(node.first_index);
             if append.kind != MessageKind::Append || !is_checked || step.after.role().is_none() {
                 continue;
@@ -395,7 +398,8 @@ fn next_step(run: &mut Run) -> RaftStep {
 fn a_step_names_its_trigger() {
     let mut lab = Lab::with_leader(3, 1);
     lab.run_for(2_000_000);
-    let (leader, follower) = (lab.leader(), lab.follower());
+    let leader = lab.leader();
+    let follower = lab.follower();
     let latest = |run: &Run| run.raft_step_at(run.trace().len()).expect("there is one");
     lab.request(leader, put("k", "v"));
     let proposal = latest(&lab.run);

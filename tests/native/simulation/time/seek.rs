@@ -123,7 +123,8 @@ fn dropped_events_can_be_replayed() {
 #[test]
 fn a_replay_to_an_unreachable_position_fails() {
     let run = random_run(2, 2_000, TraceLimits::default());
-    let (step, at) = (run.steps(), run.now());
+    let step = run.steps();
+    let at = run.now();
     let recording = run.recording();
     for target in [
         ReplayTarget::End { step: step + 1, at },

@@ -108,7 +108,8 @@ fn one_replication_takes_a_few_steps() {
     let leader = run.frame().leader().expect("there is a leader").node;
     let shown = run.trace().len();
     let commit = run.frame().max_commit();
-    let (request, timeout_us) = (put("/shelf/4", "dune"), 5_000_000);
+    let request = put("/shelf/4", "dune");
+    let timeout_us = 5_000_000;
     let action = Action::Request {
         node: leader,
         request,
@@ -163,7 +164,8 @@ fn each_step_of_a_write_changes_one_thing() {
         let mut run = Run::new(Setup::default(), seed).expect("the setup is valid");
         run.advance(5_000_000);
         let leader = run.frame().leader().expect("there is a leader");
-        let (node, index) = (leader.node, leader.last_index() + 1);
+        let node = leader.node;
+        let index = leader.last_index() + 1;
         let mut shown = run.trace().len();
         let action = Action::Request {
             node,
@@ -188,7 +190,8 @@ fn each_step_of_a_write_changes_one_thing() {
                 changed, 1,
                 "seed {seed}, event {last:?}: {before:?}, {after:?}"
             );
-            (before, steps) = (after, steps + 1);
+            before = after;
+            steps = steps + 1;
         }
         // Asked, in a log, on five disks, committed, applied five times, answered.
         assert_eq!(steps, 14, "seed {seed}");

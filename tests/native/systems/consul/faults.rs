@@ -37,7 +37,8 @@ fn the_first_candidate_appears_5_to_15_s_after_the_last_heartbeat() {
         let mut lab = cluster(3, seed);
         lab.run_for(seed * SECOND / 7);
         let leader = lab.leader();
-        let (began, since) = (lab.run.now(), next_event(&lab.run));
+        let began = lab.run.now();
+        let since = next_event(&lab.run);
         lab.crash(leader);
         next_leader(&mut lab, leader);
         let is_candidate = |_: NodeId, event: &NodeEvent| {
@@ -96,7 +97,8 @@ fn a_leader_that_is_cut_off_steps_down_after_its_lease() {
         let leader = lab.leader();
         let other = followers(&mut lab)[0];
         succeed(&mut lab, other, "consul kv put city Oslo");
-        let (began, since) = (lab.run.now(), next_event(&lab.run));
+        let began = lab.run.now();
+        let since = next_event(&lab.run);
         isolate(&mut lab, leader);
         let failed = fail(&mut lab, leader, "consul kv put city Rome");
         let lost = "leadership lost while committing log";

@@ -24,7 +24,8 @@ fn holder(run: &Run, node: NodeId, key: &str) -> Option<String> {
 
 /// Waits until the holder of a lock changes. Returns the time that this takes.
 fn until_changed(lab: &mut Lab, node: NodeId, key: &str) -> Micros {
-    let (began, old) = (lab.run.now(), holder(&lab.run, node, key));
+    let began = lab.run.now();
+    let old = holder(&lab.run, node, key);
     while holder(&lab.run, node, key) == old {
         let is_early = lab.run.now() < began + 100 * SECOND;
         assert!(is_early, "{old:?} still holds {key}");

@@ -14,7 +14,8 @@ fn set_sync(lab: &mut Lab, us: u64) {
         min_us: us,
         max_us: us,
     };
-    let (node, change) = (n(1), DiskChange::Sync(sync));
+    let node = n(1);
+    let change = DiskChange::Sync(sync);
     lab.act(Action::Disk { node, change });
 }
 

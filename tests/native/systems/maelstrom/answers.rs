@@ -171,7 +171,8 @@ fn only_texts_and_numbers_have_to_be_the_same() {
 #[test]
 fn an_addition_counts_once_on_each_node() {
     let mut cluster = Cluster::new(lonely);
-    let (one, two) = (cluster.start_client(1), cluster.start_client(2));
+    let one = cluster.start_client(1);
+    let two = cluster.start_client(2);
     for (client, line) in [(one, "add 2"), (two, "add -3"), (two, "add 4")] {
         assert_eq!(cluster.ask(client, line), "OK");
     }

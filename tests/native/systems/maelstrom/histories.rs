@@ -77,7 +77,8 @@ impl History {
             } else {
                 &latest
             };
-            let (mut own, mut steps) = (snapshot.clone(), Vec::new());
+            let mut own = snapshot.clone();
+            let mut steps = Vec::new();
             for place in 0..=dice.roll(4) {
                 let key = dice.roll(2 + count / 6);
                 if !is_query && dice.roll(2) == 0 {
@@ -89,10 +90,8 @@ impl History {
                     steps.push((key, Step::Read(version(seen, key).to_vec())));
                 }
             }
-            let (began, ended) = (
-                100 + 10 * number - dice.roll(20),
-                101 + 10 * number + dice.roll(20),
-            );
+            let began = 100 + 10 * number - dice.roll(20);
+            let ended = 101 + 10 * number + dice.roll(20);
             let mut new = Transaction {
                 steps,
                 outcome: Outcome::Done,
@@ -202,7 +201,8 @@ impl History {
             .iter()
             .filter(|snapshot| !next.conflicts(snapshot, &states[0]))
             .any(|snapshot| {
-                let (mut own, mut earlier) = (snapshot.clone(), states.to_vec());
+                let mut own = snapshot.clone();
+                let mut earlier = states.to_vec();
                 next.steps.iter().all(|(key, step)| match step {
                     Step::Write(value) => {
                         self.write(&mut own, *key, *value);

@@ -178,7 +178,8 @@ fn each_injected_anomaly_is_found() {
     for (anomalies, at_end) in [(&AT_ANY_TIME[..], false), (&IN_FINAL_READS, true)] {
         for (workload, kind, expected, alter) in anomalies {
             for seed in 0..seeds {
-                let (mut before, mut is_altered) = (Value::Null, false);
+                let mut before = Value::Null;
+                let mut is_altered = false;
                 let mut spared = if at_end { seed % 3 } else { seed };
                 let store = play(workload, seed, |reply, is_final| {
                     if reply["type"] == *kind && (is_final || !at_end) && !is_altered {
@@ -211,7 +212,8 @@ fn a_counter_agrees_with_trying_every_subset() {
             },
             1,
         );
-        let (client, mut sums) = (cluster.start_client(1), vec![0]);
+        let client = cluster.start_client(1);
+        let mut sums = vec![0];
         for _ in 0..seed % 20 + 1 {
             let delta = dice.choose(&[-40, -6, 0, 3, 6, 90]);
             let code = dice.choose(&[

@@ -162,7 +162,8 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
             history.alter_a_read(&mut dice);
         }
         for model in &ConsistencyModel::ALL[1..] {
-            let (broken, is_correct) = (history.play(*model).broken(), history.has_order(*model));
+            let broken = history.play(*model).broken();
+            let is_correct = history.has_order(*model);
             assert_eq!(
                 broken.is_empty(),
                 is_correct,

@@ -15,7 +15,8 @@ fn logs(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String,
         Some("send") => {
             let entry = memory.entry(body["key"].to_string()).or_insert(json!([]));
             let log = entry.as_array_mut().expect("it is a list");
-            let (count, is_fifth) = (log.len(), log.len() == 4);
+            let count = log.len();
+            let is_fifth = log.len() == 4;
             // Offsets may have gaps.
             let offset = if is_fifth && mistake == "counts back" {
                 1

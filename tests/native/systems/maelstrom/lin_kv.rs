@@ -46,7 +46,8 @@ fn has_order(calls: &[Call], values: [u64; 2]) -> bool {
     let done = calls.iter().filter(|call| call.end == Done);
     done.map(|call| call.ended).min().is_none_or(|first_end| {
         (0..calls.len()).any(|place| {
-            let (mut others, mut after) = (calls.to_vec(), values);
+            let mut others = calls.to_vec();
+            let mut after = values;
             let call = others.remove(place);
             match call.request {
                 _ if call.began > first_end || matches!(call.end, Refused(_)) => return false,
@@ -144,14 +145,13 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
     let runs = sample_size(500, 2_000);
     let mut counts = [0; 2];
     for seed in 0..runs {
-        let (mut dice, mut calls) = (Dice::new(seed), Vec::new());
+        let mut dice = Dice::new(seed);
+        let mut calls = Vec::new();
         for _ in 0..2 + seed % 6 {
-            let (seen, old, new, began) = (
-                dice.roll(3),
-                1 + dice.roll(2),
-                1 + dice.roll(2),
-                dice.roll(20),
-            );
+            let seen = dice.roll(3);
+            let old = 1 + dice.roll(2);
+            let new = 1 + dice.roll(2);
+            let began = dice.roll(20);
             calls.push(Call {
                 key: dice.choose(&[0, 0, 0, 1]),
                 request: dice.choose(&[Read(seen), Write(new), Cas(old, new)]),
@@ -168,7 +168,8 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
                 ended: began + dice.roll(10),
             });
         }
-        let (is_correct, observer) = (has_order(&calls, [MISSING; 2]), play(&calls).observer());
+        let is_correct = has_order(&calls, [MISSING; 2]);
+        let observer = play(&calls).observer();
         let passes = observer.violations() == 0 && observer.undecided().is_empty();
         assert_eq!(passes, is_correct, "seed {seed}: {calls:?}");
         // A successful write to another key shows that the program is no counter, which settles the verdict.

@@ -73,7 +73,8 @@ fn reads_are_judged_only_in_a_store() {
 #[test]
 fn a_store_that_answers_too_early_is_caught() {
     let mut cluster = Cluster::new(hasty_store);
-    let (one, two) = (cluster.start_client(1), cluster.start_client(2));
+    let one = cluster.start_client(1);
+    let two = cluster.start_client(2);
     assert_eq!(cluster.ask(one, "read 1"), "none");
     assert_eq!(cluster.ask(one, "write 1 3"), "OK");
     assert!(cluster.is_linearizable());
@@ -84,7 +85,8 @@ fn a_store_that_answers_too_early_is_caught() {
 #[test]
 fn a_store_on_one_node_is_right() {
     let mut cluster = Cluster::new(single_store);
-    let (one, two) = (cluster.start_client(1), cluster.start_client(2));
+    let one = cluster.start_client(1);
+    let two = cluster.start_client(2);
     assert_eq!(cluster.ask(one, "write 1 3"), "OK");
     assert_eq!(cluster.ask(two, "read 1"), "3");
     assert_eq!(cluster.ask(two, "cas 1 3 4"), "OK");
@@ -267,7 +269,8 @@ fn an_identifier_is_given_once() {
         memory.insert("next".to_owned(), (next + 1).into());
         vec![message.reply(json!({"type": "generate_ok", "id": next}))]
     });
-    let (one, two) = (cluster.start_client(1), cluster.start_client(2));
+    let one = cluster.start_client(1);
+    let two = cluster.start_client(2);
     let answers = [cluster.ask(one, "generate"), cluster.ask(one, "generate")];
     assert_ne!(answers[0], answers[1]);
     assert!(

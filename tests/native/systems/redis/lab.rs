@@ -56,7 +56,8 @@ impl Lab {
 
     /// Starts a server again.
     pub(crate) fn start(&mut self, port: u16) {
-        let (node, words) = (node_at(port), vec!["redis-server".to_owned()]);
+        let node = node_at(port);
+        let words = vec!["redis-server".to_owned()];
         self.act(Action::StartProgram { node, words });
     }
 

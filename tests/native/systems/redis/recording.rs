@@ -127,7 +127,8 @@ pub(crate) fn timeline(section: &Section) -> Vec<Logged> {
             let at_ms = time.parse().expect("a time in ms");
             let rest = after_time.trim_start();
             if let Some(text) = rest.strip_prefix("== ") {
-                let (who, text) = (String::new(), text.to_owned());
+                let who = String::new();
+                let text = text.to_owned();
                 return Logged { at_ms, who, text };
             }
             let mut words = rest.splitn(5, ' ');

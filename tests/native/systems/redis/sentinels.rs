@@ -210,7 +210,8 @@ fn an_election_takes_no_longer_than_a_failover() {
         let found = lines.iter().filter(|line| line.text.starts_with(start));
         found.map(|line| line.at_ms).collect::<Vec<_>>()
     };
-    let (begun, ended) = (times("+try-failover"), times("-failover-abort-not-elected"));
+    let begun = times("+try-failover");
+    let ended = times("-failover-abort-not-elected");
     assert!(ended.len() > 3, "{ended:?}");
     for (began_at, ended_at) in begun.into_iter().zip(ended) {
         let span_ms = ended_at - began_at;

@@ -209,7 +209,9 @@ fn replay(name: &'static str) {
     let sections = sections("failover.txt");
     let section = sections.iter().find(|section| section.name == name);
     let Section { lines, .. } = section.expect("the section is recorded");
-    let (start, session, recorded) = (start_of(name), Session::read(lines), timeline(lines));
+    let start = start_of(name);
+    let session = Session::read(lines);
+    let recorded = timeline(lines);
     let mut replay = Replay::new(&start, &session);
     let mut steps: Vec<(u64, Step)> = session
         .typed

@@ -106,7 +106,8 @@ fn compare_word(word: &str, printed: &[String], expected: &[String]) {
 pub(crate) fn assert_same(printed: &[String], expected: &[String]) {
     let length = printed.len().max(expected.len());
     for index in 0..length {
-        let (one, other) = (printed.get(index), expected.get(index));
+        let one = printed.get(index);
+        let other = expected.get(index);
         assert_eq!(
             one,
             other,

@@ -100,7 +100,8 @@ pub fn event_costs(now_ms: &impl Fn() -> f64) -> String {
         ns[ns.len() / 10]
     });
     for (age, cost) in AGES.iter().zip(ns) {
-        let (young, ratio) = (AGES[0], cost / ns[0]);
+        let young = AGES[0];
+        let ratio = cost / ns[0];
         write!(
             text,
             "\n  after {age:>9} events {cost:>6.0} ns, {ratio:.2} of what it was after {young}"
@@ -117,7 +118,8 @@ fn measure_run(now_ms: &impl Fn() -> f64, mut report: impl FnMut(usize, f64)) {
         long_run.run_until(age);
         let measurements = if index == 0 { 1 } else { MEASUREMENTS };
         for _ in 0..measurements {
-            let (from, start) = (long_run.run.trace().len(), now_ms());
+            let from = long_run.run.trace().len();
+            let start = now_ms();
             long_run.run_until(from + MEASURED_EVENTS);
             let events = long_run.run.trace().len() - from;
             report(index, (now_ms() - start) * 1e6 / events as f64);

@@ -15,7 +15,8 @@ pub(super) fn report(now_ms: &impl Fn() -> f64) -> impl Iterator<Item = String> 
     let kinds: [(&str, Generator); 2] =
         [("possible", Table::random), ("arbitrary", Table::arbitrary)];
     kinds.into_iter().map(move |(kind, generate)| {
-        let (mut times, mut undecided) = (Vec::new(), 0);
+        let mut times = Vec::new();
+        let mut undecided = 0;
         for seed in (0..).take(TABLES) {
             let text = generate(seed, NODES, ENTRIES).to_string();
             let start = now_ms();

@@ -22,7 +22,8 @@ impl Session {
     /// Waits until an expression in the page is neither null nor false, and returns its value. `what` describes the condition
     /// in the error. The real time in `limit` counts only once the page's frames have stopped or are used up.
     pub fn wait_for(&self, what: &str, limit: Duration, expression: &str) -> Result<Value> {
-        let (mut deadline, mut frames) = (Instant::now() + limit, 0);
+        let mut deadline = Instant::now() + limit;
+        let mut frames = 0;
         loop {
             // An answer can be long on its way, so only a check that began after the deadline may fail the wait.
             let is_last = Instant::now() > deadline;

@@ -15,7 +15,8 @@ impl Chunk {
 }
 
 fn converted(chunk: &Chunk, record: &[u8]) -> Option<Vec<u8>> {
-    let (mut sets, mut units) = (record.get(5..)?, &chunk.bytes[..]);
+    let mut sets = record.get(5..)?;
+    let mut units = &chunk.bytes[..];
     let mut stream = Vec::new();
     if chunk.is_key {
         // The sequence and the picture parameter sets each follow their number, of five and eight bits.

@@ -31,7 +31,8 @@ impl Gif {
 
     /// Adds a picture, row by row with four bytes a pixel, that is shown for `ms`.
     pub fn add(&mut self, picture: Vec<u8>, ms: u32) -> Result<(), Box<dyn Error>> {
-        let (now, before): (&[Pixel], &[Pixel]) = (picture.as_chunks().0, self.last.as_chunks().0);
+        let now: &[Pixel] = picture.as_chunks().0;
+        let before: &[Pixel] = self.last.as_chunks().0;
         let changed = |at: usize| {
             let [red, green, blue, _] = now[at];
             (before.get(at) != Some(&now[at])).then_some([red, green, blue])
@@ -84,7 +85,8 @@ fn changed_area(
     let rows = now.chunks(width).zip(before.chunks(width)).enumerate();
     let changes = rows.filter_map(|(y, (new, old))| {
         let differs = |x: &usize| new[*x] != old[*x];
-        let (first, last) = ((0..width).find(differs)?, (0..width).rfind(differs)?);
+        let first = (0..width).find(differs)?;
+        let last = (0..width).rfind(differs)?;
         Some((first..last + 1, y..y + 1))
     });
     changes.reduce(|(xs, ys), (x, y)| (xs.start.min(x.start)..xs.end.max(x.end), ys.start..y.end))
@@ -96,11 +98,13 @@ mod tests {
 
     #[test]
     fn only_what_changes_is_written_and_its_colour_is_exact() -> Result<(), Box<dyn Error>> {
-        let (page, green) = ([0xee, 0xf1, 0xf4, 0xff], [0x1e, 0x7a, 0x44, 0xff]);
+        let page = [0xee, 0xf1, 0xf4, 0xff];
+        let green = [0x1e, 0x7a, 0x44, 0xff];
         let mut pixels = [page; 40 * 30];
         let mut video = Gif::new(40, 30)?;
         video.add(pixels.concat(), 80)?;
-        (pixels[5 * 40 + 7], pixels[6 * 40 + 9]) = (green, green);
+        pixels[5 * 40 + 7] = green;
+        pixels[6 * 40 + 9] = green;
         video.add(pixels.concat(), 900)?;
         video.add(pixels.concat(), 80)?;
 

@@ -120,7 +120,8 @@ impl Figure {
         let leader = frame.leader();
         let row = |own: &NodeFrame| {
             let entry = |entry: &LogEntry| {
-                let (index, term) = (entry.index(), entry.term());
+                let index = entry.index();
+                let term = entry.term();
                 // A snapshot does not tell which entries it has replaced, except for the last.
                 let comparable = leader.filter(|other| index + 1 >= other.first_index);
                 let leaders = comparable.map(|other| other.term_at(index));

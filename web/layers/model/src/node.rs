@@ -32,7 +32,8 @@ impl MessageFlag {
 
     /// The most important mark of a message.
     pub fn of(frame: &Frame, flight: &InFlightMessage) -> Option<Self> {
-        let (from, to) = (flight.packet.from, flight.packet.to);
+        let from = flight.packet.from;
+        let to = flight.packet.to;
         let is_receiver_up = frame.node(to).is_some_and(|node| node.role().is_some());
         match flight.arrives_at {
             None => Some(Self::Held),

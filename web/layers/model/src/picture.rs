@@ -24,13 +24,16 @@ impl PictureChoice {
     /// Records the view that the user has chosen. `None` leaves the choice to the lesson.
     pub fn choose(&mut self, picture: Option<Picture>) {
         self.is_enlarged &= picture.is_some();
-        (self.chosen, self.observer, self.is_revealed) = (picture, None, picture.is_some());
+        self.chosen = picture;
+        self.observer = None;
+        self.is_revealed = picture.is_some();
     }
 
     /// Chooses what an address asks for.
     pub fn choose_from(&mut self, address: &str) {
         self.choose(link::picture_of(address).and_then(|name| Picture::parse(&name)));
-        (self.observer, self.is_revealed) = (link::witness_of(address), false);
+        self.observer = link::witness_of(address);
+        self.is_revealed = false;
         self.is_enlarged = link::has_whole_catalog(address);
     }
 
@@ -45,7 +48,8 @@ impl PictureChoice {
 
     /// Shows only what a node knows, or everything.
     pub fn see_as(&mut self, node: Option<NodeId>) {
-        (self.observer, self.is_revealed) = (node, true);
+        self.observer = node;
+        self.is_revealed = true;
     }
 
     /// Follows the lesson's choice of the node whose knowledge is shown, which overrides the user's choice at each pause that names one.
@@ -53,7 +57,8 @@ impl PictureChoice {
         if scripted != self.scripted_observer {
             self.observer
                 .take_if(|_| self.is_revealed || self.scripted_observer.is_some());
-            (self.scripted_observer, self.is_revealed) = (scripted, false);
+            self.scripted_observer = scripted;
+            self.is_revealed = false;
         }
     }
 
@@ -85,7 +90,8 @@ impl PictureChoice {
 
     /// Forgets the lesson of a run that was replaced.
     pub fn forget_lesson(&mut self) {
-        (self.scripted, self.scripted_observer) = (None, None);
+        self.scripted = None;
+        self.scripted_observer = None;
     }
 
     /// The view to show for a system.

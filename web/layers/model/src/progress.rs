@@ -353,7 +353,8 @@ mod tests {
     fn the_next_item_is_the_last_lesson_until_it_is_finished() {
         let mut progress = Progress::default();
         assert_eq!(progress.next(), Item::path().next());
-        let (election, place) = (lesson("an-election"), Place { pause: 2, step: 1 });
+        let election = lesson("an-election");
+        let place = Place { pause: 2, step: 1 };
         progress.record(&Advance::Reached(election, place), Day(0));
         assert_eq!(progress.next(), Some(Item::Lesson(election)));
         assert_eq!(progress.place(Item::Lesson(election)), Some(place));

@@ -58,8 +58,9 @@ impl ProgressFile {
             ));
         }
         let mut progress = file.course;
-        (progress.finished, progress.practice, progress.works) =
-            (file.finished, file.practice, file.assignments);
+        progress.finished = file.finished;
+        progress.practice = file.practice;
+        progress.works = file.assignments;
         progress.follow_titles();
         Ok(progress)
     }

@@ -73,7 +73,8 @@ impl TableDraft {
 
     /// The node for a hand-made message: the one that the user has asked about, or else the first follower that is up.
     pub fn receiver(&self) -> Option<NodeId> {
-        let (table, chosen) = (self.table(), self.asked);
+        let table = self.table();
+        let chosen = self.asked;
         let running = table
             .nodes()
             .zip(table.rows())
@@ -127,7 +128,8 @@ impl TableDraft {
     }
 
     fn read(&mut self, text: String) {
-        (self.error, self.refusal) = (None, None);
+        self.error = None;
+        self.refusal = None;
         match Table::read(&text) {
             // Timeouts would be taken for terms.
             Ok(_) if Timing::is_meant_by(&text) => {}

@@ -6,7 +6,8 @@ use super::common;
 
 /// Seconds with up to 6 digits after the point.
 pub fn seconds(at: Micros, digits: usize) -> String {
-    let (whole, point) = (grouped(at / 1_000_000), common::decimal_point());
+    let whole = grouped(at / 1_000_000);
+    let point = common::decimal_point();
     let rest = format!("{:06}", at % 1_000_000);
     format!("{whole}{point}{}", &rest[..digits.min(6)])
 }

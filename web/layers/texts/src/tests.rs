@@ -101,7 +101,8 @@ fn templates(folder: &Path, pattern: &Regex) -> BTreeSet<String> {
 /// The English texts for which a language has no current translation, each after the file and the lesson that should
 /// have it. A file or a lesson that the language lacks altogether stands for all its texts.
 fn stale(language: &Language, of_core: &BTreeSet<String>) -> BTreeSet<String> {
-    let (tag, mut all) = (&language.tag, BTreeSet::new());
+    let tag = &language.tag;
+    let mut all = BTreeSet::new();
     let mut add = |place: String, exists: bool, text: &str| {
         all.insert(if exists {
             format!("{place}: {text}")
@@ -183,7 +184,8 @@ fn each_stale_text_is_listed() {
         return fs::write(list, String::from_iter(lines.flat_map(|line| [line, "\n"]))).unwrap();
     }
     let known = BTreeSet::from_iter(listed.into_iter().map(str::to_owned));
-    let (new, renewed) = (&all - &known, &known - &all);
+    let new = &all - &known;
+    let renewed = &known - &all;
     assert!(
         new.is_empty(),
         "these texts are stale, and appear in English. Renew them in web/texts/, or add them to stale.txt there: {new:#?}"
@@ -259,10 +261,12 @@ fn no_message_has_a_mistake() {
 #[test]
 fn a_translation_has_the_facts_and_the_code_of_its_text() {
     let kept = Regex::new(r"(\{[a-z0-9-]+\}|`[^`]*`|[✓✕]|\]\([a-z-]+\))").unwrap();
-    let (english, mut mistakes) = (language(ENGLISH), Vec::new());
+    let english = language(ENGLISH);
+    let mut mistakes = Vec::new();
     for language in languages() {
         let mut compare = |place: &str, original: &str, own: &str, may_add: bool| {
-            let (wanted, given) = (found(&kept, original), found(&kept, own));
+            let wanted = found(&kept, original);
+            let given = found(&kept, own);
             if !wanted.is_subset(&given) || (!may_add && wanted != given) {
                 mistakes.push(format!("{place}: {own}"));
             }
@@ -316,7 +320,9 @@ fn a_message_that_a_language_lacks_is_english_with_its_plurals() {
 
 #[test]
 fn arguments_reach_their_places_by_name_in_any_order() {
-    let (voice, node, voter) = (Voice::Technical, "n1", "n2");
+    let voice = Voice::Technical;
+    let node = "n1";
+    let voter = "n2";
     for phrase in [
         phrase!(elections::GotVote, voice, node, voter),
         phrase!(elections::GotVote, voter, node = "n1", voice),

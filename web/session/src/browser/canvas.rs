@@ -49,7 +49,8 @@ impl Canvas {
 
     /// All pixels row by row, each as red, green, blue and opacity.
     pub fn pixels(&self) -> Result<Vec<u8>, JsValue> {
-        let (width, height) = (self.element.width().into(), self.element.height().into());
+        let width = self.element.width().into();
+        let height = self.element.height().into();
         let image = self.context.get_image_data(0.0, 0.0, width, height)?;
         Ok(image.data().0)
     }

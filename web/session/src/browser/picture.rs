@@ -57,7 +57,8 @@ pub fn svg_file(
 fn styled_copy(drawing: &Element, controls: &str) -> Result<Element, JsValue> {
     let file: Element = drawing.clone_node_with_deep(true)?.unchecked_into();
     // Both lists have the same elements in the same order.
-    let (shown, copies) = (descendants(drawing)?, descendants(&file)?);
+    let shown = descendants(drawing)?;
+    let copies = descendants(&file)?;
     copy_style(drawing, &file, None)?;
     for (element, copy) in shown.iter().zip(&copies) {
         copy_style(element, copy, element.parent_element().as_ref())?;

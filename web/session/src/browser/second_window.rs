@@ -35,10 +35,8 @@ impl SecondWindow {
         begin(&content).ok()?;
         content.set_title(title);
         let on_click = on_key.clone();
-        let (options, closing) = (
-            EventListenerOptions::enable_prevent_default(),
-            second.clone(),
-        );
+        let options = EventListenerOptions::enable_prevent_default();
+        let closing = second.clone();
         let listeners = [
             EventListener::new_with_options(&second, "keydown", options, move |event| {
                 let key: &KeyboardEvent = event.unchecked_ref();

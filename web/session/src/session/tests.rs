@@ -112,7 +112,8 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
 /// In the past, before there is a leader, the write starts a branch and waits for the election.
 #[test]
 fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
-    let (mut session, node) = (fresh(), NodeId::new(1).unwrap());
+    let mut session = fresh();
+    let node = NodeId::new(1).unwrap();
     session.seek(0).unwrap();
     session.step_through(node, "etcdctl put k emma").unwrap();
     let caption = session.throttled_view().caption.unwrap();
@@ -129,7 +130,8 @@ fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
 
 #[test]
 fn a_click_starts_a_node_from_the_directory_that_has_replaced_its_own() {
-    let (mut session, node) = (fresh(), NodeId::new(1).expect("1 is a node"));
+    let mut session = fresh();
+    let node = NodeId::new(1).expect("1 is a node");
     for line in [
         "etcdctl snapshot save a.db",
         "mv /var/lib/etcd /var/lib/old",

@@ -367,7 +367,8 @@ impl View {
 
     /// How far the question of the quiz has come.
     pub fn question_state(&self) -> Option<QuestionState> {
-        let (question, scene) = (self.question()?, self.throttled.lesson.as_ref()?);
+        let question = self.question()?;
+        let scene = self.throttled.lesson.as_ref()?;
         let pause = scene.pauses[scene.current];
         Some(if scene.left || pause.step != question.step {
             QuestionState::Left

@@ -23,7 +23,8 @@ const PROGRESS_KEY: &str = "glassraft.progress";
 
 /// What is stored; `None` if nothing is, or the browser stores nothing for this page.
 pub(crate) fn stored_progress() -> Option<Progress> {
-    let (finished, rest) = (browser::stored(FINISHED_KEY), browser::stored(PROGRESS_KEY));
+    let finished = browser::stored(FINISHED_KEY);
+    let rest = browser::stored(PROGRESS_KEY);
     let practice = browser::stored(PRACTICE_KEY);
     if finished.is_none() && rest.is_none() && practice.is_none() {
         return None;

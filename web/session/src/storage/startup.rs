@@ -44,7 +44,8 @@ pub fn load_startup(done: impl FnOnce(StartupState) + 'static) {
     let done = Rc::new(RefCell::new(Some(done)));
     let storage = SessionStorage::default();
     let timeout = {
-        let (done, storage) = (Rc::clone(&done), storage.clone());
+        let done = Rc::clone(&done);
+        let storage = storage.clone();
         Timeout::new(DATABASE_TIMEOUT_MS, move || {
             if let Some(done) = done.take() {
                 // Saving starts when the database opens later.

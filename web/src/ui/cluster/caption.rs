@@ -99,7 +99,8 @@ pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
 /// nothing else matters to a student whose program has lost a write.
 fn explained(view: &View) -> Option<Phrase> {
     let explanation = view.throttled.explanation.as_ref()?;
-    let (broken, events) = (explanation.at, view.throttled.frame.events);
+    let broken = explanation.at;
+    let events = view.throttled.frame.events;
     let is_recent =
         view.throttled.stands_still() || view.throttled.now < broken.at + BROKEN_SHOWN_US;
     if let Some(lost) = &explanation.lost

@@ -140,7 +140,8 @@ pub(crate) fn is_doomed(
     leader: &NodeFrame,
     links: &LinkOverrides,
 ) -> bool {
-    let (from, to) = (leader.node, node.node);
+    let from = leader.node;
+    let to = node.node;
     let reaches = !links.get(from, to).cut && !links.get(to, from).cut;
     // All entries after a different one go with it.
     let last_common = entry.index().min(leader.last_index());

@@ -59,7 +59,8 @@ pub(crate) struct FuturesProps {
 
 #[component]
 pub(crate) fn FuturesCount(props: &FuturesProps) -> Html {
-    let (store, forecast) = (use_store(), &*props.forecast);
+    let store = use_store();
+    let forecast = &*props.forecast;
     let is_presented = use_view(|view| view.page == PageView::Presenting);
     let is_done = forecast.is_complete();
     let counted = forecast

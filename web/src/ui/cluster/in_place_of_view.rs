@@ -47,7 +47,8 @@ pub(crate) fn inspected(store: &Store, inspection: Inspection) -> Option<Html> {
         Inspection::Views => return None,
         Inspection::Request(event) => html! { <><Request key={event.0} {event} /></> },
         Inspection::Backup => {
-            let (backup, key) = (PtrEq(store.query(Session::backup)?), store.view().runs);
+            let backup = PtrEq(store.query(Session::backup)?);
+            let key = store.view().runs;
             html! { <><BackupView {key} {backup} /></> }
         }
         Inspection::Logs => html! { <Logs /> },

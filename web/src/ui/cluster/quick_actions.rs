@@ -32,7 +32,8 @@ const BUTTON_PX: f64 = 85.0;
 pub(crate) fn ViewsWithActions() -> Html {
     let shows_all = use_view(|view| view.shows_all);
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
-    let (store, inspection) = (use_store(), use_inspection());
+    let store = use_store();
+    let inspection = use_inspection();
     if let Some(other) = inspected(&store, inspection) {
         return other;
     }

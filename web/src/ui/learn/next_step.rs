@@ -19,7 +19,8 @@ pub(crate) struct StartHereProps {
 /// The way from the cluster into the course.
 #[component]
 pub(crate) fn StartHere(props: &StartHereProps) -> Html {
-    let (store, progress) = (use_store(), use_view(|view| Rc::clone(&view.progress)));
+    let store = use_store();
+    let progress = use_view(|view| Rc::clone(&view.progress));
     let open = |item| LearnCommand::Open(item).into();
     let (label, command) = match progress.next() {
         Some(item) if progress.is_empty() => (texts::learn::start_here(), open(item)),

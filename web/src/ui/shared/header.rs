@@ -130,7 +130,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
 
 /// The page of the manual about what is on the screen.
 fn manual_page(view: &View) -> ManualPage {
-    let (run, system) = (&view.throttled, view.setup.system_kind());
+    let run = &view.throttled;
+    let system = view.setup.system_kind();
     match ManualPage::of_screen(&view.screen) {
         Some(page) => page,
         None if view.report().is_some() => ManualPage::RealClusters,

@@ -32,7 +32,8 @@ pub(crate) fn use_kept_state<T>(name: &'static str, first: T) -> UseStateHandle<
 where
     T: Clone + PartialEq + 'static,
 {
-    let (kept, run) = (use_kept(), use_view(|view| view.runs));
+    let kept = use_kept();
+    let run = use_view(|view| view.runs);
     let language = *use_state(texts::language);
     let state = use_state_eq(
         || match exchange(&kept, name, (run, language, first.clone())) {

@@ -22,15 +22,20 @@ pub(crate) struct LanguageFieldProps {
 /// The menu of languages. Each has its own name, so that users find theirs in a page that they cannot read.
 #[component]
 pub(crate) fn LanguageField(props: &LanguageFieldProps) -> Html {
-    let (store, shown) = (use_store(), use_view(|view| view.language));
+    let store = use_store();
+    let shown = use_view(|view| view.language);
     let options = browser::languages();
     let selected = options.iter().position(|(tag, _)| tag == shown);
     // After a choice that could not be loaded, a new list shows the language that has stayed.
     let failures = use_state(|| 0_u32);
     let newest = use_mut_ref(|| 0);
-    let (all, focused, counted) = (options.clone(), props.focused, failures.clone());
+    let all = options.clone();
+    let focused = props.focused;
+    let counted = failures.clone();
     let on_select = Callback::from(move |index: usize| {
-        let (store, tag, counted) = (store.clone(), all[index].0.clone(), counted.clone());
+        let store = store.clone();
+        let tag = all[index].0.clone();
+        let counted = counted.clone();
         let newest = newest.clone();
         newest.replace(index);
         spawn_local(async move {

@@ -26,10 +26,8 @@ pub(crate) fn Outline(props: &DialogContentProps) -> Html {
     };
     let translation = texts::lessons::lecture_translation(plan.built_in);
     let row = |(index, part): (usize, &Part)| {
-        let (start, is_slide) = (
-            (part.planned_s.start + 30) / 60,
-            matches!(part.content, Content::Slide(_)),
-        );
+        let start = (part.planned_s.start + 30) / 60;
+        let is_slide = matches!(part.content, Content::Slide(_));
         html! {
             <li class={classes!((!is_slide).then_some("played"))}>
                 <button type="button" data-testid={format!("part-{}", index + 1)}

@@ -201,7 +201,8 @@ fn space_button(store: &Store, command: SessionCommand, label: &'static str) -> 
 
 /// The few keys that work while no run is in sight.
 fn slide_keys(store: &Store, view: &View) -> Html {
-    let (turn, plan) = (view.turn_onwards(), view.followed_plan());
+    let turn = view.turn_onwards();
+    let plan = view.followed_plan();
     let is_title = plan.is_some_and(|shown| shown.place.part == 0);
     html! {
         <>

@@ -64,7 +64,8 @@ impl SlideTexts {
 #[component]
 pub(crate) fn Slide() -> Html {
     let (talk, _) = use_view(|view| (view.lecture.talk().clone(), view.runs));
-    let (store, room) = (use_store(), use_fit(fit));
+    let store = use_store();
+    let room = use_fit(fit);
     let kind = match talk.plan {
         _ if talk.shows_takeaway => "takeaway",
         Some(plan) if plan.place.part == 0 => "title",

@@ -14,7 +14,8 @@ use crate::words;
 
 #[component]
 pub(super) fn Voting() -> Html {
-    let (store, chosen) = (use_store(), use_state_eq(|| 0));
+    let store = use_store();
+    let chosen = use_state_eq(|| 0);
     let is_served = use_view(|view| view.class.report().is_some());
     let lectures =
         built_in_lectures().map(|one| (one.name.to_owned(), lessons::lecture_title(one)));

@@ -113,7 +113,8 @@ impl Overview {
     /// The nearest line that lies at least a tenth of the test after or before another.
     #[must_use]
     pub fn next_tenth(&self, line: u32, is_forward: bool) -> Option<u32> {
-        let (from, tenth) = (self.slice_of(line), self.ends.len() / 10);
+        let from = self.slice_of(line);
+        let tenth = self.ends.len() / 10;
         self.nearest(line, is_forward, &|it| it.slice.abs_diff(from) >= tenth)
     }
 

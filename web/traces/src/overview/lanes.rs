@@ -20,9 +20,13 @@ pub(crate) fn overview(test: &Test, steps: &Steps, room: usize) -> Overview {
         .into_iter()
         .zip(open_handlers(test, &clock));
     let mut drafts: Vec<Draft> = periods.map(Draft::new).collect();
-    let (mut ends, mut previous, mut committed) = (Vec::new(), test.line, 0);
+    let mut ends = Vec::new();
+    let mut previous = test.line;
+    let mut committed = 0;
     for (at, (event, lane_state)) in test.course().enumerate() {
-        let (slice, line, draft) = (clock.slice(at), event.line, &mut drafts[event.node]);
+        let slice = clock.slice(at);
+        let line = event.line;
+        let draft = &mut drafts[event.node];
         ends.resize(slice, previous);
         previous = line;
         let is_marked = mark(&mut draft.lane, test, event, slice, &mut committed);

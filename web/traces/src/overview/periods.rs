@@ -85,7 +85,8 @@ fn traffic(test: &Test, steps: &Steps) -> Vec<Traffic> {
             }
             What::Receive { call: None } => nodes[event.node].breaks.push(at),
             What::Send { call } | What::Receive { call: Some(call) } => {
-                let (from, to) = (test.calls[call].from, test.calls[call].to);
+                let from = test.calls[call].from;
+                let to = test.calls[call].to;
                 for (node, other) in [(from, to), (to, from)] {
                     if steps.fates[call].received.is_some() {
                         nodes[node].breaks.push(at);
@@ -142,7 +143,8 @@ fn periods(test: &Test, clock: &Clock, stretches: &[Stretch]) -> Vec<Period> {
             Some(old) if new.slices.0 <= old.slices.1 => {
                 old.slices.1 = old.slices.1.max(new.slices.1);
                 if new.longest_us > old.longest_us {
-                    (old.line, old.longest_us) = (new.line, new.longest_us);
+                    old.line = new.line;
+                    old.longest_us = new.longest_us;
                 }
             }
             _ => all.push(new),

@@ -238,7 +238,8 @@ impl Access {
             .any(|flag| self.values.contains_key(*flag))
             || self.skips_verification()
             || self.value("insecure-transport").and_then(truth) == Some(false);
-        let (mut addresses, mut errors) = (Vec::new(), Vec::new());
+        let mut addresses = Vec::new();
+        let mut errors = Vec::new();
         let typed = list.split(',').map(|url| url.trim().trim_matches('"'));
         for url in typed.filter(|url| !url.is_empty()) {
             match Address::parse(url, prefers_tls) {

@@ -17,7 +17,8 @@ use x509_cert::ext::pkix::{
 
 /// The name of an extension, if Go cannot parse it.
 pub(super) fn malformed(extension: &Extension) -> Option<&'static str> {
-    let (der, is_optional) = (extension.extn_value.as_bytes(), !extension.critical);
+    let der = extension.extn_value.as_bytes();
+    let is_optional = !extension.critical;
     let (name, is_sound) = match extension.extn_id {
         rfc5280::ID_CE_SUBJECT_ALT_NAME => (
             "subjectAltName",

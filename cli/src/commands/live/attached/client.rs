@@ -65,7 +65,8 @@ impl Client {
         if let Some(shared) = last.as_ref().filter(|login| began < login.holds_until) {
             return shared.result.clone();
         }
-        let (result, mut holds_until) = (self.authenticate().await, Instant::now());
+        let result = self.authenticate().await;
+        let mut holds_until = Instant::now();
         if result
             .as_ref()
             .is_err_and(|error| error.contains(WRONG_PASSWORD))
@@ -133,7 +134,8 @@ impl Client {
 
     /// Sends a request. If the token has expired or the member has forgotten it, this logs in and tries again.
     pub(super) async fn call(&self, request: &Request) -> Result<Response, Status> {
-        let (began, token) = (Instant::now(), self.token.borrow().clone());
+        let began = Instant::now();
+        let token = self.token.borrow().clone();
         let refusal = match self.connection().call(request, token.as_deref()).await {
             Err(status) if self.user.is_some() && wants_login(&status, token.is_some()) => status,
             other => return other,

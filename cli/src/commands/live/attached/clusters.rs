@@ -72,7 +72,8 @@ pub(super) fn compare(endpoints: &mut [Endpoint]) {
         Vec::from_iter((0..endpoints.len()).filter(|place| endpoints[*place].report.is_current()));
     for &place in &responding {
         for &other in &responding {
-            let (own, theirs) = (&endpoints[place], &endpoints[other]);
+            let own = &endpoints[place];
+            let theirs = &endpoints[other];
             let is_stranger = if own.report.id == theirs.report.id {
                 own.strangers.contains(&other) && own.progress != theirs.progress
             } else {

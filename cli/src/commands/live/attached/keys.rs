@@ -30,7 +30,8 @@ const MAX_OBJECT_BYTES: usize = 4_000;
 
 /// The first keys as the member itself has them, all at the revision of the first page.
 pub(super) async fn first_keys(client: &Client, keys_only: bool) -> Result<RangeResponse, String> {
-    let (mut all, mut page_keys) = (RangeResponse::default(), FIRST_PAGE_KEYS);
+    let mut all = RangeResponse::default();
+    let mut page_keys = FIRST_PAGE_KEYS;
     loop {
         let last = all.kvs.last().map_or(&[][..], |kv| &kv.key);
         let request = Request::Range(RangeRequest {
@@ -51,7 +52,8 @@ pub(super) async fn first_keys(client: &Client, keys_only: bool) -> Result<Range
             other => return Err(failure(other)),
         };
         if all.header.is_none() {
-            (all.header, all.count) = (page.header, page.count);
+            all.header = page.header;
+            all.count = page.count;
         }
         all.more = page.more;
         all.kvs.extend(page.kvs.iter().map(shortened));

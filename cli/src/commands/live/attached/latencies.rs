@@ -101,7 +101,8 @@ mod tests {
 
     #[test]
     fn only_the_last_minute_counts() {
-        let (start, mut latencies) = (Instant::now(), Latencies::default());
+        let start = Instant::now();
+        let mut latencies = Latencies::default();
         let mut at =
             |seconds, counts| latencies.add(start + Duration::from_secs(seconds), &text(counts));
         let first = at(0, [1_000_000; 3]);

@@ -123,8 +123,9 @@ async fn logged_in(access: &Access, routes: &mut Routes) -> anyhow::Result<Vec<C
 /// The addresses of the members that have started, in the order of their names. The given addresses that work follow,
 /// because a member may advertise one that cannot be reached from here.
 async fn listed_addresses(clients: &[Client]) -> anyhow::Result<Vec<Address>> {
-    let (mut members, mut working, mut failures) =
-        (Vec::<MemberInfo>::new(), Vec::new(), Vec::new());
+    let mut members = Vec::<MemberInfo>::new();
+    let mut working = Vec::new();
+    let mut failures = Vec::new();
     for client in clients {
         let address = &client.connection().route.address;
         match client.members().await {

@@ -126,7 +126,8 @@ impl Watcher {
     }
 
     async fn ask_status(self: Arc<Self>, place: usize) {
-        let (before, start) = (self.state().endpoints.clone(), Instant::now());
+        let before = self.state().endpoints.clone();
+        let start = Instant::now();
         // An outdated list beside a new status would make a change of members look like a second cluster.
         let client = &self.clients[place];
         let (answer, members) = tokio::join!(client.status(), client.members());
@@ -161,14 +162,16 @@ impl Watcher {
             .members
             .iter()
             .any(|member| member.status.is_some());
-        (state.report.members, state.shown) = (members, shown);
+        state.report.members = members;
+        state.shown = shown;
         state.note_leader(was_watching);
         self.board.show_members(&state.report);
     }
 
     /// Reads the keys of a member whenever its revision has changed.
     async fn follow_keys(self: Arc<Self>, place: usize) {
-        let (keys_only, mut rested) = (self.state().report.hides_values, Instant::now());
+        let keys_only = self.state().report.hides_values;
+        let mut rested = Instant::now();
         loop {
             let start = Instant::now();
             if self.state().endpoints[place].report.status.is_none() {
@@ -251,7 +254,8 @@ impl State {
     /// member has answered before, the election can be older.
     fn note_leader(&mut self, was_watching: bool) {
         if self.report.is_mixed() {
-            (self.leader, self.report.saw_election) = (None, false);
+            self.leader = None;
+            self.report.saw_election = false;
         }
         let Some(named) = self.report.named_leader() else {
             return;

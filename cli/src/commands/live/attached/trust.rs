@@ -124,10 +124,8 @@ impl Parsed {
 
     /// Checks what every certificate of a chain must satisfy.
     fn check(&self, now: UnixTime) -> Result<(), Error> {
-        let (from, to) = (
-            self.fields.validity().not_before,
-            self.fields.validity().not_after,
-        );
+        let from = self.fields.validity().not_before;
+        let to = self.fields.validity().not_after;
         self.require(
             from.to_unix_duration().as_secs() <= now.as_secs(),
             &format!("is not valid until {from}; check this computer's clock"),

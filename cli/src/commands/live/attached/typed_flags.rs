@@ -49,7 +49,8 @@ impl Arguments {
     }
 
     fn split(typed: &[String]) -> Result<Self, String> {
-        let (mut words, mut flags) = (Vec::new(), BTreeMap::<_, String>::new());
+        let mut words = Vec::new();
+        let mut flags = BTreeMap::<_, String>::new();
         let mut rest = typed.iter();
         while let Some(word) = rest.next() {
             let (name, joined) = flag_in(word).unwrap_or_default();

@@ -50,7 +50,8 @@ impl MessageSchema {
 
 impl FieldSchema {
     fn go_json(&self, part: &WireField<'_>) -> Value {
-        let (value, bytes) = (part.value, part.bytes);
+        let value = part.value;
+        let bytes = part.bytes;
         match self.kind {
             FieldType::Bool => (value != 0).into(),
             FieldType::Int64 | FieldType::Enum(_) => value.cast_signed().into(),

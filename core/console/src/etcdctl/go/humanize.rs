@@ -7,14 +7,16 @@ pub(crate) fn bytes(bytes: i64) -> String {
     if bytes < 10 {
         return format!("{bytes} B");
     }
-    let (mut unit, mut divisor) = (0, 1_u64);
+    let mut unit = 0;
+    let mut divisor = 1_u64;
     while bytes / divisor >= 1_000 {
         divisor *= 1_000;
         unit += 1;
     }
     let name = UNITS[unit];
     let tenths = (u128::from(bytes) * 10 + u128::from(divisor) / 2) / u128::from(divisor);
-    let (whole, rest) = (tenths / 10, tenths % 10);
+    let whole = tenths / 10;
+    let rest = tenths % 10;
     if whole < 10 {
         return format!("{whole}.{rest} {name}");
     }

@@ -107,7 +107,8 @@ fn permission_range(
     end: Option<&String>,
 ) -> Result<(String, String), CommandOutput> {
     const ALL: &str = "\0";
-    let (prefix, from_key) = (flags.is_set("prefix"), flags.is_set("from-key"));
+    let prefix = flags.is_set("prefix");
+    let from_key = flags.is_set("from-key");
     if prefix && from_key && (end.is_none() || key.is_empty()) {
         return Err(bad_args(
             "--from-key and --prefix flags are mutually exclusive",
@@ -240,7 +241,8 @@ pub(crate) fn user_grant(command: &ParsedCommand<'_>) -> ProgramResult {
         ));
     };
     let text = ResponseText::Text(format!("Role {role} is granted to user {user}"));
-    let (user, role) = (user.clone(), role.clone());
+    let user = user.clone();
+    let role = role.clone();
     let grant = Request::UserGrantRole(AuthUserGrantRoleRequest { user, role });
     request(grant, text).boxed()
 }
@@ -252,7 +254,8 @@ pub(crate) fn user_revoke(command: &ParsedCommand<'_>) -> ProgramResult {
         ));
     };
     let text = ResponseText::Text(format!("Role {role} is revoked from user {name}"));
-    let (name, role) = (name.clone(), role.clone());
+    let name = name.clone();
+    let role = role.clone();
     let revoke = Request::UserRevokeRole(AuthUserRevokeRoleRequest { name, role });
     request(revoke, text).boxed()
 }

@@ -87,7 +87,8 @@ pub(crate) fn deletion_warning(flags: &FlagSet) -> Option<String> {
     let [key, end] = flags.arguments.as_slice() else {
         return None;
     };
-    let (key, end) = (quote(&to_bytes(key)), quote(&to_bytes(end)));
+    let key = quote(&to_bytes(key));
+    let end = quote(&to_bytes(end));
     let warning = format!(
         "Warning: Keys between {key} and {end} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay."
     );
@@ -179,7 +180,8 @@ fn revision_filter(
     in_error: &str,
 ) -> Result<(i64, i64), CommandOutput> {
     let revision = |end| flags.int(&format!("{end}-{kind}-rev")).max(0);
-    let (min, max) = (revision("min"), revision("max"));
+    let min = revision("min");
+    let max = revision("max");
     if max > 0 && min > max {
         return Err(bad_feature(format!(
             "getMin{in_error}Rev(={min}) > getMax{in_error}Rev(={max})"
@@ -239,7 +241,8 @@ fn check_exclusive(flags: &FlagSet) -> Result<(), CommandOutput> {
 /// The key and the range end in the arguments, `--prefix` and `--from-key`.
 fn key_range(flags: &FlagSet) -> Result<(Bytes, Bytes), CommandOutput> {
     check_exclusive(flags)?;
-    let (prefix, from_key) = (flags.is_set("prefix"), flags.is_set("from-key"));
+    let prefix = flags.is_set("prefix");
+    let from_key = flags.is_set("from-key");
     let key = flags.arguments.first().map_or("", String::as_str);
     Ok(match flags.arguments.get(1) {
         Some(_) if prefix || from_key => {

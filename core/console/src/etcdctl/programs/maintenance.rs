@@ -133,7 +133,8 @@ impl Program for MoveLeader {
                 Continue(())
             }
             response => {
-                let (from, to) = (self.leader_id, self.target_id);
+                let from = self.leader_id;
+                let to = self.target_id;
                 let text = format!("Leadership transferred from {from:x} to {to:x}");
                 client.print_response(response, &ResponseText::Text(text))?;
                 Break(0)

@@ -68,7 +68,8 @@ struct Update(MemberUpdateRequest);
 
 impl Program for Update {
     fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
-        let (Self(request), asked) = (self, client.connected_node());
+        let Self(request) = self;
+        let asked = client.connected_node();
         let mut machines = Machines::of(&mut client.context);
         let members = machines.members_at(asked);
         let own = members

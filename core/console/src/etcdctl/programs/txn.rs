@@ -255,7 +255,8 @@ impl Scanned {
     fn got(&self, target: &str) -> String {
         let part = |part: &Option<Vec<u8>>| quote(part.as_deref().unwrap_or_default());
         let operator = self.operator.as_deref().unwrap_or_default();
-        let (key, value) = (part(&self.key), part(&self.value));
+        let key = part(&self.key);
+        let value = part(&self.value);
         format!("{target}({key}) {operator} {value}")
     }
 }

@@ -25,10 +25,8 @@ const NO_KEY: &str = "bad number of arguments";
 
 pub(crate) fn watch(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
     let exported = |name| variables.exported(name).filter(|value| !value.is_empty());
-    let (key, end) = (
-        exported("ETCDCTL_WATCH_KEY"),
-        exported("ETCDCTL_WATCH_RANGE_END"),
-    );
+    let key = exported("ETCDCTL_WATCH_KEY");
+    let end = exported("ETCDCTL_WATCH_RANGE_END");
     if let (None, Some(end)) = (key, end) {
         let shown = quote(end.as_bytes());
         return Err(bad_args(format!(

@@ -243,7 +243,8 @@ pub(super) fn absence(
     frame: &Frame,
     chronicle: &Chronicle,
 ) -> Option<Absence> {
-    let (key, value) = (item.key.as_ref()?, item.value.as_ref()?);
+    let key = item.key.as_ref()?;
+    let value = item.value.as_ref()?;
     // A node that is down can bring the value back.
     let lacks_it = |node: &NodeFrame| match node.state {
         NodeState::Down => false,

@@ -134,7 +134,8 @@ impl fmt::Display for Condition {
                 write_selector(f, *on)
             }
             Self::Index(index, comparison, value) => {
-                let (name, symbol) = (index.kind.name(), comparison.symbol());
+                let name = index.kind.name();
+                let symbol = comparison.symbol();
                 write!(f, "{name} {} {symbol} {value}", index.peer)?;
                 write_selector(f, index.leader.map(NodeSelector::Node))
             }

@@ -24,7 +24,8 @@ pub fn limited_figures(line: &str) -> Vec<Figure> {
 /// How the figures of a run compare with the limits of a line that has failed. `None` if anything else in the
 /// condition does not hold, or if the line has no condition. An undecided property counts as uncertain.
 pub fn rate_failure(line: &str, run: &Run, observer: &RunObserver) -> Option<Rating> {
-    let (words, frame) = (condition_words(line)?, run.frame());
+    let words = condition_words(line)?;
+    let frame = run.frame();
     let objective = Objective::parse(&mut Arguments::new(&words, frame)).ok()?;
     let checks = observer.concluded();
     let context = ConditionContext {

@@ -288,7 +288,8 @@ fn majority(frame: &Frame, wanted: Option<NodeId>) -> Wording {
 }
 
 fn count(counted: &Counted, context: ConditionContext<'_>, period: Wording) -> Wording {
-    let (frame, past) = (context.frame, context.past);
+    let frame = context.frame;
+    let past = context.past;
     match counted {
         Counted::Nodes(group) => members(frame, *group),
         Counted::Crashes(Some(node)) if !past.crashes().contains(node) => {

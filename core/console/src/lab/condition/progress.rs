@@ -47,7 +47,8 @@ impl PeerIndex {
 
     /// Says what the index is, or why there is none.
     pub(super) fn seen(self, frame: &Frame) -> Wording {
-        let (name, peer) = (Wording::from(self.kind.name()), self.peer);
+        let name = Wording::from(self.kind.name());
+        let peer = self.peer;
         match (self.leader_in(frame), self.value(frame)) {
             (None, _) => wording!("there is no leader"),
             (Some(node), None) => wording!(

@@ -93,7 +93,8 @@ impl Exchange {
         let (last, commit) = frame
             .node(node)
             .map_or((0, 0), |own| (own.last_index(), own.commit));
-        let (mut goal, mut peers) = (Goal::Disk, Vec::new());
+        let mut goal = Goal::Disk;
+        let mut peers = Vec::new();
         for order in orders {
             match *order {
                 // The requests to the nodes that are not asked are lost, which takes a write, too.
@@ -155,7 +156,8 @@ impl Exchange {
     }
 
     fn observe(&mut self, event: &EventKind, at: Micros) {
-        let (goal, just_sent) = (self.goal, self.just_sent.take());
+        let goal = self.goal;
+        let just_sent = self.just_sent.take();
         match event {
             EventKind::Sent { packet, .. } => self.just_sent = Some(*packet),
             // The network holds this message on the user's order, so the command does not wait for it.
@@ -210,7 +212,8 @@ impl Exchange {
             | (Goal::Acknowledgements { .. }, Ruling::SnapshotInterrupted) = (self.goal, ruling)
             && let Some(peer) = self.peers.get_mut(node).filter(|peer| !peer.is_done)
         {
-            (peer.is_done, peer.silence) = (true, Some(*ruling));
+            peer.is_done = true;
+            peer.silence = Some(*ruling);
         }
     }
 
@@ -296,7 +299,8 @@ impl Process for Exchange {
         context: &mut CommandContext<'_>,
         _: &mut Vec<OutputLine>,
     ) -> Option<CommandOutput> {
-        let (run, frame) = (&*context.run, context.run.frame());
+        let run = &*context.run;
+        let frame = context.run.frame();
         for (id, event) in run.trace().since(self.next_event) {
             self.next_event = EventId(id.0 + 1);
             self.observe(&event.kind, event.at);

@@ -68,7 +68,8 @@ struct Fields {
 
 /// `hand NODE AppendEntries|RequestVote|InstallSnapshot [FIELD VALUE …]`.
 pub(crate) fn hand(args: &mut Arguments<'_>) -> LabResult {
-    let (frame, node) = (args.frame(), args.node()?);
+    let frame = args.frame();
+    let node = args.node()?;
     let (_, names, role, complete) = args
         .parse("AppendEntries, RequestVote or InstallSnapshot", |word| {
             KINDS.into_iter().find(|(name, ..)| is_named(word, name))

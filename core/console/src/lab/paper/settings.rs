@@ -44,7 +44,8 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
         let message = "these settings apply to the whole cluster, so leave out the nodes";
         return Err(LabError::usage(message));
     }
-    let (mut settings, mut actions) = (args.frame().raft_settings(), Vec::new());
+    let mut settings = args.frame().raft_settings();
+    let mut actions = Vec::new();
     while !args.is_empty() {
         if args.take("members") {
             let mut members = args.nodes(is_member)?;
@@ -128,7 +129,8 @@ pub(crate) fn read_rules_of_both(
 ) -> Result<(), LabError> {
     let is_broken = args.next() == Some("break");
     for name in rule_names(args)? {
-        let (of_etcd, of_raft) = (BrokenRule::from_name(name), RuleChange::from_name(name));
+        let of_etcd = BrokenRule::from_name(name);
+        let of_raft = RuleChange::from_name(name);
         if let Some(rule) = of_etcd {
             options.set_broken(rule, is_broken);
         }
@@ -144,7 +146,8 @@ pub(crate) fn read_rules_of_both(
 
 fn listed(settings: Settings) -> String {
     let switch = |is_on: bool| if is_on { "on" } else { "off" };
-    let (most, broken) = (settings.max_entries(), settings.broken());
+    let most = settings.max_entries();
+    let broken = settings.broken();
     let unusual = [
         settings
             .snapshot_entries()

@@ -20,7 +20,8 @@ pub(crate) const BETWEEN_WRITES: &str = "between-writes";
 /// `snapshot NODES [through INDEX] [crash]`.
 pub(crate) fn snapshot(args: &mut Arguments<'_>) -> LabResult {
     let nodes = args.nodes(|node| is_unpaused(node) && node.applied > node.snapshot_index)?;
-    let (mut through, mut crash) = (None, None);
+    let mut through = None;
+    let mut crash = None;
     while !args.is_empty() {
         if args.take("through") {
             through = Some(args.number("an index")?);

@@ -9,7 +9,8 @@ use crate::lab::nodes::is_member;
 
 /// `stand NODE [term N] [asks NODES]`.
 pub(crate) fn stand(args: &mut Arguments<'_>) -> LabResult {
-    let (frame, node) = (args.frame(), args.node()?);
+    let frame = args.frame();
+    let node = args.node()?;
     let highest = frame.nodes.iter().map(|each| each.term).max();
     let mut term = highest.unwrap_or(0) + 1;
     let mut asks = args.nodes_where(is_member);
@@ -81,7 +82,8 @@ pub(crate) fn replicate(args: &mut Arguments<'_>) -> LabResult {
             "{node} cannot replicate to itself"
         )));
     }
-    let (mut through, mut once) = (None, false);
+    let mut through = None;
+    let mut once = false;
     while !args.is_empty() {
         if args.take("through") {
             through = Some(args.number("an index")?);

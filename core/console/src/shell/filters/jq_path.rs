@@ -26,7 +26,9 @@ pub(super) type Paths = Vec<Vec<Step>>;
 
 /// Reads a program. The error is the text from which it is not understood.
 pub(super) fn parse(program: &str) -> Result<Vec<Paths>, &str> {
-    let (mut stages, mut paths, mut rest) = (Vec::new(), Vec::new(), program.trim());
+    let mut stages = Vec::new();
+    let mut paths = Vec::new();
+    let mut rest = program.trim();
     loop {
         let start = if rest.is_empty() { program } else { rest };
         paths.push(path(&mut rest).ok_or(start)?);

@@ -82,7 +82,8 @@ fn invalid(why: &str) -> CommandOutput {
 
 fn translate(pattern: &str, dialect: Dialect, ignores_case: bool) -> Result<String, CommandOutput> {
     let is_extended = dialect == Dialect::Extended;
-    let (mut regex, mut rest) = (String::new(), pattern.chars());
+    let mut regex = String::new();
+    let mut rest = pattern.chars();
     // The operator before the next character, if any. A pattern begins like an alternative.
     let mut previous = Some('|');
     while let Some(first) = rest.next() {
@@ -92,7 +93,8 @@ fn translate(pattern: &str, dialect: Dialect, ignores_case: bool) -> Result<Stri
         } else {
             first
         };
-        let (after, is_start) = (rest.as_str(), matches!(previous, Some('|' | '(' | '^')));
+        let after = rest.as_str();
+        let is_start = matches!(previous, Some('|' | '(' | '^'));
         let is_operator = match character {
             _ if dialect == Dialect::Fixed => false,
             '(' | ')' | '|' => is_escaped != is_extended,
@@ -149,7 +151,8 @@ fn translate(pattern: &str, dialect: Dialect, ignores_case: bool) -> Result<Stri
 
 /// The regular expression for one character. It spells out both cases where needed, because the library folds only ASCII letters.
 fn literal(character: char, ignores_case: bool) -> String {
-    let (lower, upper) = (character.to_lowercase(), character.to_uppercase());
+    let lower = character.to_lowercase();
+    let upper = character.to_uppercase();
     if ignores_case && !character.is_ascii() && lower.len() == 1 && upper.len() == 1 {
         format!("[{character}{lower}{upper}]")
     } else {

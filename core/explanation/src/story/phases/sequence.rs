@@ -228,7 +228,8 @@ impl Phases {
                 let is_busy = frame.workload.clients > 0;
                 let is_new = news.event == news.story && !self.series.is_under_way();
                 if is_new && (is_by_user || !is_busy) {
-                    (self.followed, self.replication) = (Some(news.story), None);
+                    self.followed = Some(news.story);
+                    self.replication = None;
                 }
                 if self.followed == Some(news.story) {
                     self.follow_replication(news, frame);

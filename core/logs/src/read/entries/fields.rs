@@ -88,7 +88,8 @@ pub(super) struct Fields {
 impl Fields {
     /// Finds the fields for the term and the index. `None` if no field can be the term, or if mere pairs of numbers have no index.
     pub(super) fn of(all: &[Series]) -> Option<Self> {
-        let (shape, width) = (all[0].shape(), all[0].entries[0].fields.len());
+        let shape = all[0].shape();
+        let width = all[0].entries[0].fields.len();
         if shape == Shape::Named {
             return Some(Self {
                 term: Field::FromStart(0),

@@ -112,7 +112,8 @@ impl<'a> Entries<'a> {
 
     /// What to say if the entries were read as so many logs, although each could be an index and a term.
     pub(super) fn doubt(&self, logs: usize) -> Option<Wording> {
-        let (fields, first) = (Fields::of(&self.all)?, &self.all[0].entries[0]);
+        let fields = Fields::of(&self.all)?;
+        let first = &self.all[0].entries[0];
         let is_usual = matches!(first.shape, Shape::Tuple('[') | Shape::Joined(',' | ':'))
             && self.all[0].entries.len() == 1;
         let could_be = first.fields.len() == 2
@@ -135,10 +136,8 @@ impl<'a> Entries<'a> {
 
     /// Whether a row mixes pairs with single numbers, as in `S1: 1 1:2` or `1.1 1.2 2`.
     fn has_term_beside(&self, series: &Series) -> bool {
-        let (before, after) = (
-            &self.source.chars[..series.span.start],
-            &self.source.chars[series.span.end..],
-        );
+        let before = &self.source.chars[..series.span.start];
+        let after = &self.source.chars[series.span.end..];
         let label = before
             .iter()
             .rposition(|sign| !sign.is_ascii_digit() && !" ,".contains(*sign))
@@ -153,7 +152,9 @@ impl<'a> Entries<'a> {
     pub(super) fn reduce(&self) -> Result<Reduced, TableError> {
         let fields = Fields::of(&self.all)
             .ok_or_else(|| self.error(&self.all[0].entries[0], looks_like_pairs()))?;
-        let (mut source, mut copied, mut logs) = (Source::default(), 0, Vec::new());
+        let mut source = Source::default();
+        let mut copied = 0;
+        let mut logs = Vec::new();
         for series in &self.all {
             if !series.is_list && series.has_only_numbers() && self.has_term_beside(series) {
                 return Err(self.error(&series.entries[0], looks_like_pairs()));
@@ -224,7 +225,8 @@ impl<'a> Entries<'a> {
     fn compare_commands(&self, logs: &[&[Entry]], fields: &Fields) -> Result<(), TableError> {
         let mut seen: Vec<(usize, u64, &Entry)> = Vec::new();
         for (at, entry) in logs.iter().flat_map(|log| log.iter().enumerate()) {
-            let (term, command) = (fields.term(entry), fields.command(entry));
+            let term = fields.term(entry);
+            let command = fields.command(entry);
             match seen.iter().find(|known| (known.0, known.1) == (at, term)) {
                 _ if command.is_empty() => {}
                 None => seen.push((at, term, entry)),

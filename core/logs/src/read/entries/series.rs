@@ -47,7 +47,9 @@ impl Series {
 
 /// The series that have the shape of the clearest one.
 pub(super) fn find(text: Text<'_>) -> Vec<Series> {
-    let (mut all, mut at, mut is_setting) = (Vec::new(), 0, false);
+    let mut all = Vec::new();
+    let mut at = 0;
+    let mut is_setting = false;
     while at < text.0.len() {
         let is_first = text.before(at) == '\n';
         let found = (!is_setting)
@@ -103,7 +105,8 @@ fn is_prefix(text: Text<'_>, series: &Series) -> bool {
 /// The entries from an offset on, with spaces or one separator between them.
 fn entries(text: Text<'_>, from: usize, is_listed: bool) -> Vec<Entry> {
     let is_blank = |sign: char| " \"'`*".contains(sign) || is_listed && sign.is_whitespace();
-    let (mut found, mut at) = (Vec::<Entry>::new(), from);
+    let mut found = Vec::<Entry>::new();
+    let mut at = from;
     while let Some(entry) = text
         .entry(at, is_listed)
         .filter(|next| found.first().is_none_or(|first| first.shape == next.shape))

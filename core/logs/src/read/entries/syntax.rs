@@ -89,7 +89,8 @@ impl Text<'_> {
 
     /// The end of a string, of a part in brackets, or else of a single character.
     fn after_unit(self, from: usize, depth: usize) -> Option<usize> {
-        let (first, mut at) = (self.at(from), from + 1);
+        let first = self.at(from);
+        let mut at = from + 1;
         if "'\"".contains(first) {
             while ![first, '\n'].contains(&self.at(at)) {
                 at += 1 + usize::from(self.at(at) == '\\');
@@ -120,7 +121,8 @@ impl Text<'_> {
     }
 
     fn parts(self, signs: &str) -> Option<Vec<String>> {
-        let (mut parts, mut at) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut at = 0;
         while at < self.0.len() {
             let end = self.until(at, signs)?;
             parts.extend(
@@ -148,7 +150,8 @@ impl Text<'_> {
     fn joined(self, from: usize, is_listed: bool) -> Option<Entry> {
         let mut end = self.after_number(from)?;
         let mut fields = vec![self.string(from..end)];
-        let (mut joint, next) = (self.at(end), self.after_spaces(end));
+        let mut joint = self.at(end);
+        let next = self.after_spaces(end);
         let second = if is_listed && joint == ':' {
             self.after_spaces(end + 1)
         } else {
@@ -176,7 +179,8 @@ impl Text<'_> {
                 second
             };
             if self.at(next) == '(' {
-                (joint, end) = ('(', self.after_unit(next, 1)?);
+                joint = '(';
+                end = self.after_unit(next, 1)?;
             } else {
                 end = self
                     .after_command(start, joint)
@@ -247,7 +251,8 @@ impl Text<'_> {
         let joint = self
             .until(from, ":@ \t\n,;|)]}")
             .filter(|&at| ":@".contains(self.at(at)))?;
-        let (command, end) = (self.string(from..joint), self.after_number(joint + 1)?);
+        let command = self.string(from..joint);
+        let end = self.after_number(joint + 1)?;
         let is_command = self.at(from).is_alphabetic()
             && !is_among(
                 &command,

@@ -267,7 +267,8 @@ impl Chronicle {
                 if let Some(items) = multi.queued.take() {
                     let uncertain = items.iter().cloned().map(Item::uncertain).collect();
                     multi.intent = Intent::Either(items, uncertain);
-                    (multi.end, multi.ended_at) = (None, None);
+                    multi.end = None;
+                    multi.ended_at = None;
                 }
             }
             _ => {}
@@ -315,7 +316,8 @@ impl Chronicle {
             return;
         };
         let access = &mut self.accesses[index];
-        (access.end, access.ended_at) = (Some((event, outcome)), Some(self.now));
+        access.end = Some((event, outcome));
+        access.ended_at = Some(self.now);
         let Some(Answer { items, has_held }) = answer(&access.intent).filter(|_| access.is_ok())
         else {
             return;

@@ -20,7 +20,8 @@ pub(super) fn intent(request: &Request) -> Option<Intent> {
 }
 
 fn intent_of_txn(txn: &TxnRequest) -> Option<Intent> {
-    let (success, failure) = (changes(&txn.success), changes(&txn.failure));
+    let success = changes(&txn.success);
+    let failure = changes(&txn.failure);
     if !success.is_empty() || !failure.is_empty() {
         return Some(Intent::Either(success, failure));
     }

@@ -103,7 +103,8 @@ impl Reported {
             }
             NodeEvent::LogReset { .. } => reporter.is_unknown = true,
             NodeEvent::Appended { entries } => {
-                (reporter.has_log, reporter.is_unknown) = (true, false);
+                reporter.has_log = true;
+                reporter.is_unknown = false;
                 let Some((index, term, text)) = &self.entry else {
                     return;
                 };
@@ -257,7 +258,8 @@ fn mentions(text: &str, value: &[u8]) -> bool {
     };
     let mut found = text.match_indices(value);
     found.any(|(start, _)| {
-        let (before, after) = (&text[..start], &text[start + value.len()..]);
+        let before = &text[..start];
+        let after = &text[start + value.len()..];
         !is_part(before.chars().next_back()) && !is_part(after.chars().next())
     })
 }

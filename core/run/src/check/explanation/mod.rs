@@ -258,11 +258,13 @@ fn explain_lost(
     at: EventTime,
 ) -> Explanation {
     let trace = run.trace();
-    let (writer, reader) = (client_of(trace, write), client_of(trace, read));
+    let writer = client_of(trace, write);
+    let reader = client_of(trace, read);
     let value = written(write).map_or_else(Bytes::new, |(_, value)| value.clone());
     let seen = value_read(read).cloned();
     let ended = |operation| end_until(operation, at.event).unwrap_or(write.start);
-    let (confirmed, contradicted) = (ended(write), ended(read));
+    let confirmed = ended(write);
+    let contradicted = ended(read);
     let candidate = candidate(&observer.history, write, &value, contradicted.event);
     let nodes = usize::from(run.setup().nodes);
     let reported = Reported::read(trace, &candidate, contradicted.event, nodes);
@@ -321,7 +323,8 @@ fn candidate<'a>(
     let same = history.operations().filter(|other| {
         other.id != write.id && written(other).is_some_and(|(_, other)| other == value)
     });
-    let (mut is_unique, mut until) = (true, until);
+    let mut is_unique = true;
+    let mut until = until;
     for other in same {
         let has_ended = other
             .end

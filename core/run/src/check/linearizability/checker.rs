@@ -213,7 +213,8 @@ impl LinearizabilityChecker {
             return;
         }
         for other in others {
-            let (joined, group) = (self.groups.remove(other), self.groups.get_mut(&first));
+            let joined = self.groups.remove(other);
+            let group = self.groups.get_mut(&first);
             let (Some(joined), Some(group)) = (joined, group) else {
                 continue;
             };

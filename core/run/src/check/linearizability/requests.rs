@@ -277,7 +277,8 @@ fn pair(kv: &KeyValue, has_value: bool) -> Pair {
 
 fn put_step(put: &PutRequest, mod_revision: Option<i64>) -> Step {
     if is_append(put) {
-        let (key, text) = (put.key.clone(), put.value.clone());
+        let key = put.key.clone();
+        let text = put.value.clone();
         return Step::Appended { key, text };
     }
     let value = (!put.ignore_value).then(|| put.value.clone());

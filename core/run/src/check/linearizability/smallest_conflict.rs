@@ -58,7 +58,8 @@ pub fn smallest_conflict(history: &[Operation]) -> Vec<u64> {
             let next = from + relaxed.len();
             let fewer = [&operations[..from], &relaxed, &operations[to..]].concat();
             if has_no_order(&fewer) {
-                (operations, from) = (fewer, next);
+                operations = fewer;
+                from = next;
             } else {
                 from = to;
             }

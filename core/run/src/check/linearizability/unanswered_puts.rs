@@ -105,7 +105,8 @@ impl UnansweredPuts {
             .flat_map(|(_, operation)| &operation.effects)
             .flat_map(Effect::needs)
             .collect();
-        let (mut seen_values, mut seen_spans) = (BTreeSet::new(), BTreeSet::new());
+        let mut seen_values = BTreeSet::new();
+        let mut seen_spans = BTreeSet::new();
         while let Some(need) = needs.pop() {
             let found: Vec<_> = match need {
                 Need::Value(key, value) => self

@@ -137,7 +137,8 @@ fn only_options(flags: &Flags) -> Result<(), String> {
 fn list_services(words: &[String], beside: NodeId) -> Result<Command, String> {
     let flags = Flags::parse(words, &["tags"], &["node"])?;
     only_options(&flags)?;
-    let (shows_tags, wanted) = (flags.has("tags"), flags.get("node").to_owned());
+    let shows_tags = flags.has("tags");
+    let wanted = flags.get("node").to_owned();
     let node = flags.node(beside)?;
     let listing = if wanted.is_empty() {
         Request::get("/v1/catalog/services")
@@ -207,7 +208,8 @@ fn services_text(services: Tags, shows_tags: bool) -> String {
 fn list_nodes(words: &[String], beside: NodeId) -> Result<Command, String> {
     let flags = Flags::parse(words, &["detailed"], &["service"])?;
     only_options(&flags)?;
-    let (is_detailed, service) = (flags.has("detailed"), flags.get("service").to_owned());
+    let is_detailed = flags.has("detailed");
+    let service = flags.get("service").to_owned();
     let node = flags.node(beside)?;
     let listing = if service.is_empty() {
         Request::get("/v1/catalog/nodes")
@@ -263,7 +265,8 @@ fn nodes_text(nodes: &[NodeEntry], is_detailed: bool) -> String {
 /// `consul members`.
 pub(super) fn members(words: &[String], beside: NodeId) -> Result<Command, String> {
     let flags = Flags::parse(words, &[], &["status"])?;
-    let (node, wanted) = (flags.node(beside)?, flags.get("status").to_owned());
+    let node = flags.node(beside)?;
+    let wanted = flags.get("status").to_owned();
     let print = move |sent: &Request, result: CallResult| -> Printed {
         let response = body(sent, node, result)
             .map_err(|error| format!("Error retrieving members: {error}"))?;
@@ -282,7 +285,8 @@ pub(super) fn members(words: &[String], beside: NodeId) -> Result<Command, Strin
         ])];
         rows.extend(members.iter().map(|member| {
             let address = format!("{}:{}", member.addr, member.port);
-            let (name, status) = (&member.name, member.state());
+            let name = &member.name;
+            let status = member.state();
             row([
                 name, &address, status, "server", "1.16.0", "2", "dc1", "default", "<all>",
             ])

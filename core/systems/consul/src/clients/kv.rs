@@ -60,7 +60,8 @@ fn only_key(flags: &Flags, may_be_empty: bool) -> Result<String, String> {
 fn get(words: &[String], beside: NodeId, behaviour: Behaviour) -> Result<Command, String> {
     let switches = ["base64", "detailed", "keys", "recurse"];
     let flags = Flags::parse(words, &switches, &["separator"])?;
-    let (names, tree) = (flags.has("keys"), flags.has("recurse"));
+    let names = flags.has("keys");
+    let tree = flags.has("recurse");
     let key = only_key(&flags, names || tree)?;
     let node = flags.node(beside)?;
     let request = Request::get(path(&key)).flag("stale", flags.has("stale"));
@@ -75,7 +76,8 @@ fn get(words: &[String], beside: NodeId, behaviour: Behaviour) -> Result<Command
     } else {
         request
     };
-    let (is_detailed, is_base64) = (flags.has("detailed"), flags.has("base64"));
+    let is_detailed = flags.has("detailed");
+    let is_base64 = flags.has("base64");
     let print = move |sent: &Request, result: CallResult| -> Printed {
         let Some(json) = found(sent, node, result)? else {
             return if names || tree {
@@ -176,7 +178,8 @@ fn put(words: &[String], beside: NodeId, input: Option<&str>) -> Result<Command,
         return Err(problem.into());
     }
     let session = flags.get("session");
-    let (acquires, releases) = (flags.has("acquire"), flags.has("release"));
+    let acquires = flags.has("acquire");
+    let releases = flags.has("release");
     if (acquires || releases) && session.is_empty() {
         return Err("Error! Missing -session (required with -acquire and -release)".into());
     }
@@ -228,7 +231,8 @@ fn not_written(key: &str, cas: Option<u64>, acquires: bool) -> String {
 
 fn delete(words: &[String], beside: NodeId) -> Result<Command, String> {
     let flags = Flags::parse(words, &["cas", "recurse"], &["modify-index"])?;
-    let (cas, tree) = (flags.has("cas"), flags.has("recurse"));
+    let cas = flags.has("cas");
+    let tree = flags.has("recurse");
     let key = only_key(&flags, tree)?;
     let index = flags.number("modify-index")?;
     let problem = match (cas, tree, index) {

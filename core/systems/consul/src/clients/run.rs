@@ -140,7 +140,8 @@ fn call(world: &mut World<Consul>, id: RequestId, purpose: Purpose, request: Req
     let Some(program) = world.environment.programs.get_mut(id) else {
         return;
     };
-    let (node, process) = (program.node, &mut program.state);
+    let node = program.node;
+    let process = &mut program.state;
     process.calls_made += 1;
     let number = process.calls_made;
     process.calls.insert(number, purpose);

@@ -123,7 +123,8 @@ pub(super) fn body(
     result: CallResult,
 ) -> Result<Response, String> {
     let broken = |problem: String| {
-        let (method, url) = (request.method, request.url(node));
+        let method = request.method;
+        let url = request.url(node);
         Err(format!("{method} {url:?}: {problem}"))
     };
     match result {

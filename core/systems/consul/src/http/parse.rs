@@ -219,7 +219,8 @@ fn parse_key_write(request: &Request, key: &str) -> Result<Target, Response> {
         return Err(bad("Missing key name"));
     }
     if request.body.len() > MAX_VALUE_BYTES {
-        let (size, limit) = (request.body.len(), MAX_VALUE_BYTES);
+        let size = request.body.len();
+        let limit = MAX_VALUE_BYTES;
         let problem = format!("Request body({size} bytes) too large, max size: {limit} bytes.");
         return Err(Response::new(413, problem));
     }

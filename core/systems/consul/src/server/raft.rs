@@ -321,7 +321,8 @@ impl Server {
         );
         if is_about_vote && self.behaviour.has(Change::ConsulVotes) {
             // Candidates of `hashicorp/raft` learn nothing about committed entries.
-            (message.commit, message.commit_term) = (0, 0);
+            message.commit = 0;
+            message.commit_term = 0;
         }
     }
 

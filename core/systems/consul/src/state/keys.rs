@@ -217,7 +217,8 @@ impl Keys {
         let found = self.with_key(key);
         let missing = || Refusal::Condition(format!("key {key:?} doesn't exist"));
         let (_, entry) = found.first().ok_or_else(missing)?;
-        let (index, expected) = (entry.modify_index, operation.index);
+        let index = entry.modify_index;
+        let expected = operation.index;
         let holder = entry.session.as_deref().unwrap_or_default();
         let session = operation.session.as_str();
         match operation.verb {

@@ -72,13 +72,17 @@ impl AppliedEntries {
             _ => true,
         };
         if !is_same_entry {
-            let (first, second) = (&known.first, applied());
-            let (first, second) = (first.describe("applied"), second.describe("applied"));
+            let first = &known.first;
+            let second = applied();
+            let first = first.describe("applied");
+            let second = second.describe("applied");
             return Some(format!("at index {index}, {first}, but {second}"));
         }
         (known.changes != digest).then(|| {
-            let (first, second) = (&known.first, applied());
-            let (first, second) = (first.describe("applied"), second.describe("applied"));
+            let first = &known.first;
+            let second = applied();
+            let first = first.describe("applied");
+            let second = second.describe("applied");
             format!(
                 "{second} at index {index}, but the catalog changed differently from when {first}"
             )

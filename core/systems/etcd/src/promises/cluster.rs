@@ -225,7 +225,8 @@ impl ClusterChecker {
         }
         let mut appended = appended.iter();
         let changed = (first..=log.last()).find_map(|index| {
-            let (had, has) = (log.entry(index), appended.next());
+            let had = log.entry(index);
+            let has = appended.next();
             (had != has).then(|| describe_overwrite(leader, *term, index, [had, has]))
         });
         if let Some(evidence) = changed {

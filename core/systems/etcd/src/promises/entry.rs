@@ -37,7 +37,8 @@ impl fmt::Display for EntryText<'_> {
         let Some(entry) = self.0 else {
             return write!(f, "an entry that is no longer on record");
         };
-        let (term, bytes) = (entry.term(), entry.data().len());
+        let term = entry.term();
+        let bytes = entry.data().len();
         match entry.as_command() {
             Some("noop") => return write!(f, "the no-op entry from term {term}"),
             Some(command) => {

@@ -170,7 +170,8 @@ impl Checker for EtcdChecker {
     fn respond(&mut self, told: &GivenAnswer<'_>, report: &mut Reporter<'_>) {
         let cluster = &mut self.clusters[self.cluster_of[told.node.index()]];
         let led_since = cluster.led_since();
-        let (revisions, leases) = (&mut cluster.revisions, &mut cluster.leases);
+        let revisions = &mut cluster.revisions;
+        let leases = &mut cluster.leases;
         revisions.respond(told.node, told.request, told.response, report);
         leases.respond(told.response, told.asked_at, told.at, led_since);
     }
@@ -290,7 +291,8 @@ impl EtcdChecker {
                 return;
             }
         }
-        let (older, younger) = (sender.min(receiver), sender.max(receiver));
+        let older = sender.min(receiver);
+        let younger = sender.max(receiver);
         for index in &mut self.cluster_of {
             if *index == younger {
                 *index = older;

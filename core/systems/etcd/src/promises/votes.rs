@@ -28,7 +28,8 @@ impl ToldVote {
             // The other kinds of message have the next term, or none.
             _ => return,
         };
-        let (node, term) = (packet.from, u64::from(packet.term));
+        let node = packet.from;
+        let term = u64::from(packet.term);
         if term < self.term {
             let before = self.term;
             let evidence = format!("{node} went back from term {before} to term {term}");

@@ -231,7 +231,8 @@ impl Watcher {
     fn receive(&mut self, response: &WatchResponse, revisions: &RevisionLog) -> Option<i64> {
         let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
         let last = response.events.last().map(revision)?;
-        let (first, already_received) = (self.next, self.received);
+        let first = self.next;
+        let already_received = self.received;
         let in_response = response
             .events
             .iter()
@@ -286,7 +287,8 @@ fn has_right_previous(event: &Event, change: &Version, revisions: &RevisionLog) 
 
 /// Whether the key did not change between a pair and its deletion. Forgotten changes count as correct.
 fn is_last_before(previous: &KeyValue, deletion: &Version, revisions: &RevisionLog) -> bool {
-    let (first, last) = (previous.mod_revision + 1, deletion.kv.mod_revision - 1);
+    let first = previous.mod_revision + 1;
+    let last = deletion.kv.mod_revision - 1;
     let changes = revisions.changes(first, last);
     changes.is_none_or(|mut changes| changes.all(|change| change.kv.key != deletion.kv.key))
 }

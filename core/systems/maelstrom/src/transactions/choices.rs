@@ -175,13 +175,15 @@ impl<'a> Search<'a> {
 
     /// Moves `second`, and all that it leads to, behind `first`. If it leads to `first`, returns the grounds of that path.
     fn put_before(&mut self, first: usize, second: usize) -> Result<(), Grounds> {
-        let (low, high) = (self.ranks[second], self.ranks[first]);
+        let low = self.ranks[second];
+        let high = self.ranks[first];
         if high < low {
             return Ok(());
         }
         let reached = self.explore(second, first);
         if reached.contains_key(&first) {
-            let (mut grounds, mut point) = (Grounds::default(), first);
+            let mut grounds = Grounds::default();
+            let mut point = first;
             while point != second {
                 let (previous, owner) = reached[&point];
                 if let Some(pair) = owner {

@@ -5,7 +5,8 @@
 pub(super) fn components(edges: &[(usize, usize)]) -> Vec<usize> {
     let greatest = edges.iter().map(|(from, to)| *from.max(to)).max();
     let count = greatest.map_or(0, |vertex| vertex + 1);
-    let (mut onward, mut backward) = (vec![Vec::new(); count], vec![Vec::new(); count]);
+    let mut onward = vec![Vec::new(); count];
+    let mut backward = vec![Vec::new(); count];
     for &(from, to) in edges {
         onward[from].push(to);
         backward[to].push(from);

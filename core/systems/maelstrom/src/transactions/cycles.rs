@@ -68,7 +68,9 @@ pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
     // Each transaction gets a twin, at which anti-dependencies arrive and from which none leaves.
     let mut doubled = Vec::new();
     for link in links {
-        let (from, to, why) = (2 * link.from, 2 * link.to, link.why);
+        let from = 2 * link.from;
+        let to = 2 * link.to;
+        let why = link.why;
         if why.is_anti() {
             doubled.push(Link {
                 from,
@@ -88,7 +90,8 @@ pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
     }
     let mut cycle = shortest(&doubled, Dependency::is_anti, |_| true)?;
     for link in &mut cycle {
-        (link.from, link.to) = (link.from / 2, link.to / 2);
+        link.from = link.from / 2;
+        link.to = link.to / 2;
     }
     Some(cycle)
 }

@@ -83,7 +83,8 @@ impl Transactions {
             let model = Some(workload.maelstrom.model);
             if self.model != model {
                 self.left_out_earlier = self.undecided().cloned();
-                (self.model, self.left_out) = (model, None);
+                self.model = model;
+                self.left_out = None;
                 // The earlier transactions were judged by another model, so only their writes are kept.
                 let accesses = self.all.drain(..).flat_map(|earlier| earlier.accesses);
                 self.inherited
@@ -145,14 +146,16 @@ impl Transactions {
         };
         match returned.filter(fits) {
             Some(accesses) => {
-                (transaction.accesses, transaction.ended) = (accesses, Some(answer.event));
+                transaction.accesses = accesses;
+                transaction.ended = Some(answer.event);
                 transaction.outcome = Outcome::Done;
                 self.succeeded += 1;
             }
             None if answer.outcome == Outcome::Done => {
                 self.succeeded += 1;
                 self.has_anomaly = true;
-                let (node, event) = (asked.node, asked.event.0);
+                let node = asked.node;
+                let event = asked.event.0;
                 let evidence = format!(
                     "{node} replied to a transaction (event {event}) with operations {mistake}"
                 );
@@ -223,7 +226,8 @@ enum Anomaly {
 
 /// Searches the graph. `left_out` is set if a limit is reached.
 fn anomaly(analysis: &Analysis<'_>, left_out: &mut Option<String>) -> Option<Anomaly> {
-    let (model, known) = (analysis.model, analysis.dependencies());
+    let model = analysis.model;
+    let known = analysis.dependencies();
     if let Some(key) = known.crowded {
         *left_out = Some(format!(
             "key {key} has more than {MAX_UNORDERED} writes whose order is unknown"

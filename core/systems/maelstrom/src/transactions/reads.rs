@@ -111,7 +111,8 @@ impl Analysis<'_> {
             .iter()
             .find(|read| !longest.values.starts_with(read.values))
         {
-            let (one, other) = (self.name(read.reader), self.name(longest.reader));
+            let one = self.name(read.reader);
+            let other = self.name(longest.reader);
             return Some(format!(
                 "incompatible-order: {one} and {other} read lists from key {number} of which neither begins with the other"
             ));
@@ -164,7 +165,8 @@ impl Analysis<'_> {
                 Access::Read(_, values, _)
                     if values.ends_with(end) && (!*is_whole || values == end) =>
                 {
-                    (*end, *is_whole) = (values.clone(), true);
+                    *end = values.clone();
+                    *is_whole = true;
                 }
                 Access::Read(key, ..) => {
                     return Some(format!(

@@ -72,7 +72,9 @@ pub(super) fn complete(
 impl Unordered {
     /// What follows if one write precedes another.
     fn links(&self, first: usize, second: usize) -> impl Iterator<Item = Link> {
-        let (key, earlier, later) = (self.key, &self.writes[first], &self.writes[second]);
+        let key = self.key;
+        let earlier = &self.writes[first];
+        let later = &self.writes[second];
         let overwrites = Dependency::WriteWrite {
             key,
             first: earlier.value,
@@ -131,7 +133,8 @@ impl Graph {
     fn sorted(links: &[Link], count: usize, has_snapshots: bool) -> Option<Self> {
         let between = links.iter().map(|link| edge(*link, has_snapshots));
         let points = 2 * count;
-        let (mut onward, mut awaited) = (vec![Vec::new(); points], vec![0_usize; points]);
+        let mut onward = vec![Vec::new(); points];
+        let mut awaited = vec![0_usize; points];
         for (from, to) in between.chain((0..count).map(|place| (start(place), commit(place)))) {
             onward[from].push(to);
             awaited[to] += 1;
@@ -140,7 +143,8 @@ impl Graph {
             .filter(|point| awaited[*point] == 0)
             .map(Reverse)
             .collect();
-        let (mut order, mut ranks) = (Vec::new(), vec![0; points]);
+        let mut order = Vec::new();
+        let mut ranks = vec![0; points];
         while let Some(Reverse(point)) = ready.pop() {
             ranks[point] = order.len();
             order.push(point);
@@ -162,7 +166,8 @@ impl Graph {
     fn search(self, keys: &[Unordered], has_snapshots: bool) -> Conclusion {
         let mut pairs = Vec::new();
         for key in keys {
-            let (writes, past) = (&key.writes, self.pasts(&key.writes));
+            let writes = &key.writes;
+            let past = self.pasts(&key.writes);
             let precedes = |first: usize, second: usize| {
                 past(start(writes[second].writer)).committed >> first & 1 == 1
             };

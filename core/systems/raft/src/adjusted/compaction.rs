@@ -52,7 +52,8 @@ impl Adjusted {
         let term = last
             .map(|entry| entry.term)
             .or(self.log().term_at(compacted));
-        (request.index, request.log_term) = (compacted, term.unwrap_or(0));
+        request.index = compacted;
+        request.log_term = term.unwrap_or(0);
         request.entries.retain(|entry| entry.index > compacted);
     }
 
@@ -63,7 +64,8 @@ impl Adjusted {
         self.pending_writes += 1;
         let log = &mut self.raft.raft_log;
         if shortening == Shortening::All {
-            (log.unstable.offset, log.persisted) = (snapshot.index + 1, 0);
+            log.unstable.offset = snapshot.index + 1;
+            log.persisted = 0;
             self.pending_snapshots = 0;
         }
         log.committed = log.committed.clamp(log.first_index() - 1, log.last_index());

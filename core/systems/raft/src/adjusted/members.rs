@@ -90,10 +90,8 @@ impl Adjusted {
                 node_id: node.raft_id(),
             }
         };
-        let (add, remove) = (
-            change(ConfChangeType::AddNode),
-            change(ConfChangeType::RemoveNode),
-        );
+        let add = change(ConfChangeType::AddNode);
+        let remove = change(ConfChangeType::RemoveNode);
         let Configuration {
             voters, outgoing, ..
         } = configuration;

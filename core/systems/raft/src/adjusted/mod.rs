@@ -164,7 +164,8 @@ impl Adjusted {
                 last_log_index,
                 last_log_term,
             } => {
-                (message.index, message.log_term) = (last_log_index, last_log_term);
+                message.index = last_log_index;
+                message.log_term = last_log_term;
                 self.on_request_vote(message)
             }
             Body::AppendEntries {
@@ -173,8 +174,10 @@ impl Adjusted {
                 entries,
                 leader_commit,
             } => {
-                (message.index, message.log_term) = (prev_log_index, prev_log_term);
-                (message.entries, message.commit) = (entries, leader_commit);
+                message.index = prev_log_index;
+                message.log_term = prev_log_term;
+                message.entries = entries;
+                message.commit = leader_commit;
                 self.on_append_entries(message, settings)
             }
             Body::Vote { is_granted } => {
@@ -192,7 +195,8 @@ impl Adjusted {
                 conflict,
             } => {
                 // 2. Without a term in the hint, the crate sets nextIndex to the index after the hint.
-                (message.index, message.reject) = (prev_log_index, true);
+                message.index = prev_log_index;
+                message.reject = true;
                 message.reject_hint = self.next_prev_log_index(prev_log_index, conflict);
                 self.on_append_reply(message);
                 Decision::default()
@@ -209,7 +213,8 @@ impl Adjusted {
 
     fn on_request_vote(&mut self, request: Message) -> Decision {
         // 11. A node that has missed an election has not voted in its term, even if it has heard from the winner.
-        let (term, leader) = (self.term(), self.raft.leader_id);
+        let term = self.term();
+        let leader = self.raft.leader_id;
         self.raft.leader_id = INVALID_ID;
         let reply = self.step(MessageType::MsgRequestVote, request);
         if self.term() == term {
@@ -250,7 +255,8 @@ impl Adjusted {
     }
 
     fn on_append_entries(&mut self, mut request: Message, settings: Settings) -> Decision {
-        let (prev_log_index, entries) = (request.index, request.entries.len());
+        let prev_log_index = request.index;
+        let entries = request.entries.len();
         self.skip_compacted(&mut request);
         // 7. The crate's shortcut is safe, but it hides the consistency check, and the harm of a broken rule.
         let commit_index = std::mem::take(&mut self.raft.raft_log.committed);
@@ -408,7 +414,8 @@ impl Adjusted {
         let log = self.raft.mut_store();
         log.set_hard_state(state);
         let written = log.write(None, &mut entries, Vec::new(), pool);
-        (self.pending_writes, self.pending_snapshots) = (self.pending_writes + 1, 0);
+        self.pending_writes = self.pending_writes + 1;
+        self.pending_snapshots = 0;
         self.follow_configurations(&written);
         Some(written)
     }
@@ -455,7 +462,8 @@ impl Adjusted {
             .chain(std::iter::repeat(&0));
         for (id, (next, matched)) in (1..).zip(next_index.iter().zip(match_index)) {
             if let Some(progress) = self.raft.mut_prs().get_mut(id).filter(|_| id != own) {
-                (progress.next_idx, progress.matched) = (*next, *matched);
+                progress.next_idx = *next;
+                progress.matched = *matched;
             }
         }
     }
@@ -509,7 +517,8 @@ impl Adjusted {
             raft::ProgressState::Replicate => ProgressState::Replicate,
             _ => ProgressState::Probe,
         };
-        let (next, matched) = (progress.next_idx, progress.matched);
+        let next = progress.next_idx;
+        let matched = progress.matched;
         Some(PeerProgress::new(node, state, next, matched))
     }
 }

@@ -18,7 +18,8 @@ const LEADER: &str = "leader";
 impl Server {
     /// Returns whether a change has dealt with a request, so that it does not take its usual course.
     pub(crate) fn serve_changed(&mut self, request: &ClientRequest, host: &mut Host<'_>) -> bool {
-        let (settings, leads) = (self.machine.settings, self.is_leader());
+        let settings = self.machine.settings;
+        let leads = self.is_leader();
         let Proposal { origin, command } = &request.proposal;
         let reads = matches!(command, Command::Get(_));
         let filters = leads && settings.breaks(FilterOnArrival);
@@ -48,7 +49,8 @@ impl Server {
 
     /// Appends a command, and returns the response that it will have if the whole log is committed.
     fn append_and_foresee(&mut self, proposal: &Proposal, host: &mut Host<'_>) -> Response {
-        let (mut future, log) = (self.store.clone(), self.raft.log());
+        let mut future = self.store.clone();
+        let log = self.raft.log();
         let pending = (self.last_applied + 1..=log.last()).filter_map(|index| log.entry(index));
         for earlier in pending.filter_map(Proposal::of) {
             future.apply(&earlier);
@@ -59,11 +61,13 @@ impl Server {
 
     /// Appends a request with the leader's next number, or with the one that it has already got in this term.
     fn append_numbered(&mut self, request: &ClientRequest, host: &mut Host<'_>) {
-        let (term, numbers) = (self.raft.term(), &mut self.changed.numbers);
+        let term = self.raft.term();
+        let numbers = &mut self.changed.numbers;
         if numbers.keys().next().is_some_and(|(of, ..)| *of != term) {
             numbers.clear();
         }
-        let (mut proposal, next) = (request.proposal.clone(), numbers.len() as u64);
+        let mut proposal = request.proposal.clone();
+        let next = numbers.len() as u64;
         proposal.origin = proposal.origin.map(|(client, serial)| {
             (
                 LEADER.to_owned(),
@@ -125,10 +129,8 @@ impl Server {
         if !self.is_leader() {
             self.raft.reach(&[ApplyUncommitted]);
         }
-        let (settings, origin) = (
-            self.machine.settings,
-            proposal.and_then(|it| it.origin.as_ref()),
-        );
+        let settings = self.machine.settings;
+        let origin = proposal.and_then(|it| it.origin.as_ref());
         if let Some((client, _)) = origin
             && (settings.breaks(NoDuplicateFilter) || settings.breaks(FilterOnArrival))
         {

@@ -39,7 +39,8 @@ pub(crate) fn skips_disk(rpc: &Rpc, settings: Settings) -> bool {
 
 /// [`Log::crash`], for a node with this commitIndex.
 pub(crate) fn lose_in_crash(log: &mut Log, commit_index: u64, machine: &Machine) -> CrashRollback {
-    let (first, unsynced) = (log.first(), log.hard_state().clone());
+    let first = log.first();
+    let unsynced = log.hard_state().clone();
     let rollback = log.crash();
     let kept = if machine.settings.breaks(ForgetLog) {
         log.first() - 1

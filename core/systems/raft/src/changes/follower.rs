@@ -42,8 +42,10 @@ pub(super) fn on_append_entries(
     else {
         return Some(Decision::default());
     };
-    let (leaders_end, leaders_commit) = (*prev_log_index + entries.len() as u64, *leader_commit);
-    let (leaders_previous, commit_index) = (*prev_log_index, raft.commit_index());
+    let leaders_end = *prev_log_index + entries.len() as u64;
+    let leaders_commit = *leader_commit;
+    let leaders_previous = *prev_log_index;
+    let commit_index = raft.commit_index();
     raft.reach(&[SkipPrevLogTerm, SkipLogCheck, AppendAtEnd]);
     if entries.is_empty() {
         raft.reach(&[SkipHeartbeatCheck]);
@@ -56,7 +58,8 @@ pub(super) fn on_append_entries(
             renumber(entries, compacted + 1);
         }
         entries.retain(|entry| entry.index > compacted);
-        (*prev_log_index, *prev_log_term) = (compacted, log.term_at(compacted).unwrap_or(0));
+        *prev_log_index = compacted;
+        *prev_log_term = log.term_at(compacted).unwrap_or(0);
     }
     if skips_check(log, *prev_log_index, entries, settings) {
         if *prev_log_index > log.last() && !entries.is_empty() && !settings.breaks(AppendAtEnd) {
@@ -66,7 +69,8 @@ pub(super) fn on_append_entries(
         *prev_log_term = log.term_at(*prev_log_index).unwrap_or(0);
         renumber(entries, *prev_log_index + 1);
     }
-    let (previous, sent) = (*prev_log_index, entries.clone());
+    let previous = *prev_log_index;
+    let sent = entries.clone();
     if settings.breaks(TruncateNever) {
         for entry in entries {
             entry.term = log.term_at(entry.index).unwrap_or(entry.term);
@@ -139,7 +143,8 @@ fn skips_check(log: &Log, prev_log_index: u64, entries: &[Entry], settings: Sett
 /// Changes the log after the entries that were `sent` have been accepted. Nothing is written yet, so
 /// [`Adjusted::log`] is still the old log.
 fn change_end_of_log(raft: &mut Adjusted, previous: u64, sent: Vec<Entry>, settings: Settings) {
-    let (old, end) = (raft.log(), previous + sent.len() as u64);
+    let old = raft.log();
+    let end = previous + sent.len() as u64;
     let is_known = |entry: &&Entry| old.term_at(entry.index) == Some(entry.term);
     let known = sent.iter().take_while(is_known).count();
     let old_entries = |first: u64, last: u64| -> Vec<Entry> {

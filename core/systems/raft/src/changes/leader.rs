@@ -105,7 +105,8 @@ pub(super) fn on_reply(
     from: NodeId,
     mut rpc: Rpc,
 ) -> Decision {
-    let (settings, commit_index) = (machine.settings, raft.commit_index());
+    let settings = machine.settings;
+    let commit_index = raft.commit_index();
     let Some(progress) = raft.progress(from) else {
         return Decision::default();
     };
@@ -182,7 +183,8 @@ pub(crate) fn on_synced(
     writes: usize,
     is_lie: bool,
 ) -> u64 {
-    let (commit_index, matched) = (raft.commit_index(), match_index(raft, machine.node));
+    let commit_index = raft.commit_index();
+    let matched = match_index(raft, machine.node);
     let through = raft.on_synced(writes, is_lie);
     if match_index(raft, machine.node) > matched {
         reach_counting(raft, machine);

@@ -32,7 +32,8 @@ impl Server {
         if asks_for_vote && !self.raft.configuration().is_voter(from) {
             self.raft.reach(&[HearRemovedNodes]);
         }
-        let (commit_index, had_led) = (self.raft.commit_index(), self.is_leader());
+        let commit_index = self.raft.commit_index();
+        let had_led = self.is_leader();
         let is_from_old_leader =
             matches!(rpc.body, Body::AppendEntries { .. }) && rpc.term < self.raft.term();
         // A leader can step down for this message, or resign after it.

@@ -58,7 +58,8 @@ impl Adjusted {
     /// Sets a leader's nextIndex and matchIndex. The node must halt if nextIndex is more than one beyond its log.
     pub(super) fn set_progress(&mut self, follower: NodeId, next_index: u64, match_index: u64) {
         if let Some(progress) = self.raft.mut_prs().get_mut(follower.raft_id()) {
-            (progress.next_idx, progress.matched) = (next_index, match_index);
+            progress.next_idx = next_index;
+            progress.matched = match_index;
         }
     }
 }

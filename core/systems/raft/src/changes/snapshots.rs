@@ -66,7 +66,8 @@ impl Server {
             return (Rc::clone(snapshot), Shortening::Nothing);
         }
         self.changed.has_rewound = true;
-        let (mut hollow, previous) = ((**snapshot).clone(), self.raft.log().snapshot_state());
+        let mut hollow = (**snapshot).clone();
+        let previous = self.raft.log().snapshot_state();
         hollow.store = previous
             .map(|saved| saved.store.clone())
             .unwrap_or_default();
@@ -81,7 +82,9 @@ impl Server {
         host: &mut Host<'_>,
     ) -> bool {
         let log = self.raft.log();
-        let (saved, first, last) = (log.snapshot_index(), log.first(), log.last());
+        let saved = log.snapshot_index();
+        let first = log.first();
+        let last = log.last();
         if saved >= first {
             // The fate was decided by a log that the previous snapshot should have replaced.
             self.raft.reach(&[KeepLogOnSnapshot]);

@@ -28,7 +28,8 @@ impl Stepper {
     /// The inputs other than messages that a node has room for. Those that its rules forbid have no effect.
     #[must_use]
     pub fn moves(&self, state: &NodeState, room: Room) -> Vec<Input> {
-        let (mut moves, Room { terms, entries, .. }) = (Vec::new(), room);
+        let mut moves = Vec::new();
+        let Room { terms, entries, .. } = room;
         // The requests of a table's candidate may still be under way.
         if state.role == Some(Role::Candidate) && self.stands_at_start(state) {
             moves.push(Input::Stand(state.term));

@@ -84,7 +84,8 @@ impl Stepper {
     pub fn start(&mut self, id: NodeId) -> (SteppedNode, Reaction) {
         let mut machine = Machine::new(id, &self.world.setup, 0, self.clock());
         machine.settings = self.settings;
-        let (host, row) = (&mut self.world.environment.host(id), &self.rows[id.index()]);
+        let host = &mut self.world.environment.host(id);
+        let row = &self.rows[id.index()];
         let mut node = RaftNode::start(machine, host);
         node.load(row, host);
         let terms = (1..).zip(&row.log);
@@ -108,15 +109,14 @@ impl Stepper {
 
     /// Gives a node an input, and lets its disk sync.
     pub fn step(&mut self, stepped: &mut SteppedNode, input: &Input) -> Reaction {
-        let (id, node, history, clock) = (
-            stepped.id,
-            &mut stepped.node,
-            &mut stepped.history,
-            self.clock(),
-        );
+        let id = stepped.id;
+        let node = &mut stepped.node;
+        let history = &mut stepped.history;
+        let clock = self.clock();
         let offered = input.envelope().and_then(Envelope::snapshot);
         let mut restarts = matches!(input, Input::Restart | Input::ReceiveAndRestart(_));
-        let (mut before_crash, mut has_installed) = (None, false);
+        let mut before_crash = None;
+        let mut has_installed = false;
         let has_higher_term = input
             .envelope()
             .zip(node.log())
@@ -242,7 +242,8 @@ impl Commands {
     }
 
     fn down(&mut self, node: NodeId, log: &Log, history: &[EntryId]) -> NodeState {
-        let (entries, discarded) = (log.entries().iter(), log.first() - 1);
+        let entries = log.entries().iter();
+        let discarded = log.first() - 1;
         NodeState {
             node,
             log: through(history, discarded)
@@ -266,7 +267,8 @@ impl Commands {
     }
 
     fn running(&mut self, server: &Server, history: &[EntryId]) -> NodeState {
-        let (raft, machine) = (&server.raft, &server.machine);
+        let raft = &server.raft;
+        let machine = &server.machine;
         let is_voter = |node: &NodeId| raft.role() == Role::Candidate && raft.has_vote_of(*node);
         NodeState {
             role: Some(raft.role()),

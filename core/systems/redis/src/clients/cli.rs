@@ -138,7 +138,8 @@ fn send_line(world: &mut World<Redis>, id: RequestId, words: &[String]) {
         return;
     };
     let cli = &mut program.state;
-    let (node, process) = (program.node, cli.options.process);
+    let node = program.node;
+    let process = cli.options.process;
     let name = words[0].to_lowercase();
     cli.waits_for = Some((name, now));
     let address = cli.options.address();
@@ -178,7 +179,8 @@ fn end_command(
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, cli) = (program.node, &mut program.state);
+    let node = program.node;
+    let cli = &mut program.state;
     cli.waits_for = None;
     let is_single = !cli.options.command.is_empty();
     let has_typed = !cli.typed.is_empty();
@@ -200,7 +202,8 @@ fn prompt(environment: &mut Environment<Redis>, id: RequestId, is_connected: boo
     let Some(program) = environment.programs.get(id) else {
         return;
     };
-    let (node, cli) = (program.node, &program.state);
+    let node = program.node;
+    let cli = &program.state;
     let address = cli.options.address();
     let prompt = if !is_connected {
         "not connected> ".to_owned()
@@ -217,7 +220,8 @@ fn on_reply(environment: &mut Environment<Redis>, id: RequestId, reply: &Reply) 
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, cli) = (program.node, &mut program.state);
+    let node = program.node;
+    let cli = &mut program.state;
     let mut text = if cli.options.is_raw {
         reply.raw()
     } else {
@@ -259,7 +263,8 @@ fn on_message(environment: &mut Environment<Redis>, id: RequestId, message: &Rep
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, cli) = (program.node, &mut program.state);
+    let node = program.node;
+    let cli = &mut program.state;
     let mut text = message.for_terminal();
     if !std::mem::replace(&mut cli.is_subscribed, true) {
         text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");

@@ -272,7 +272,8 @@ mod tests {
                 changed
             };
             let filled = || (0..300).fold(Keyspace::default(), |keys, item| with(&keys, item));
-            let (one, other) = (filled(), filled());
+            let one = filled();
+            let other = filled();
             let primary = with(&one, 300);
             for (replica, is_equal) in [
                 (with(&other, 300), true),

@@ -19,7 +19,8 @@ impl Sentinel {
             wanted.is_empty()
                 || names.any(|name| [section, "all", "default", "everything"].contains(&&*name))
         };
-        let (run_id, port) = (id(self.node), Process::Sentinel.port(self.node));
+        let run_id = id(self.node);
+        let port = Process::Sentinel.port(self.node);
         let server = format!(
             "# Server\nredis_version:{VERSION}\nredis_mode:sentinel\nrun_id:{run_id}\ntcp_port:{port}\n"
         );

@@ -141,10 +141,8 @@ impl Sentinel {
 
     /// From when until when the sentinel waits for an overdue reply of the primary, or for its next chance to replace it.
     pub(crate) fn wait_ms(&self, now_ms: u64) -> Option<(u64, u64)> {
-        let (settings, health) = (
-            &self.memory.settings,
-            &self.servers.get(&self.memory.primary)?.health,
-        );
+        let settings = &self.memory.settings;
+        let health = &self.servers.get(&self.memory.primary)?.health;
         let (since_ms, span_ms) = if self.failover.is_some() || self.tilt_until_ms.is_some() {
             return None;
         } else if health.is_down() {

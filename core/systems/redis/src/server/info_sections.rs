@@ -29,7 +29,8 @@ impl Server {
     }
 
     fn server_info(&self) -> String {
-        let (run_id, port) = (self.run_id, Process::Server.port(self.node));
+        let run_id = self.run_id;
+        let port = Process::Server.port(self.node);
         format!(
             "# Server\nredis_version:{VERSION}\nredis_mode:standalone\nrun_id:{run_id}\ntcp_port:{port}\n"
         )
@@ -49,7 +50,8 @@ impl Server {
         let entries = self.data.all_stored(now_ms).map(|(_, entry)| entry);
         let expiries = entries.filter_map(|entry| entry.expires_at_ms);
         let left_ms: Vec<u64> = expiries.map(|at_ms| at_ms - now_ms).collect();
-        let (keys, expires) = (self.data.len(), left_ms.len());
+        let keys = self.data.len();
+        let expires = left_ms.len();
         let sum_ms = left_ms
             .iter()
             .fold(0_u64, |sum, ms| sum.saturating_add(*ms));

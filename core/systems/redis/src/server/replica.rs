@@ -85,7 +85,8 @@ impl Server {
                 != Some(from) => {}
             Body::Connected => {
                 effects.log("Master replied to PING, replication can continue...");
-                let (history, from_offset) = (self.replication.history, self.replication.offset);
+                let history = self.replication.history;
+                let from_offset = self.replication.offset;
                 effects.log(format!(
                     "Trying a partial resynchronization (request {history}:{}).",
                     from_offset + 1

@@ -69,7 +69,8 @@ impl Session {
 
 /// Whether a text matches a pattern with `*`, `?`, `[abc]` and `\`.
 pub(super) fn matches(pattern: &[u8], text: &[u8]) -> bool {
-    let (mut pattern, mut text) = (pattern, text);
+    let mut pattern = pattern;
+    let mut text = text;
     // The pattern after the last `*`, and the text that it was tried with. Only the last `*` needs backtracking.
     let mut last_star = None;
     loop {
@@ -85,7 +86,8 @@ pub(super) fn matches(pattern: &[u8], text: &[u8]) -> bool {
                 return false;
             };
             last_star = Some((rest, after));
-            (pattern, text) = (rest, after);
+            pattern = rest;
+            text = after;
         }
     }
 }

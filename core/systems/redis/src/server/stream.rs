@@ -81,7 +81,8 @@ impl Server {
         } else {
             effects.log("Discarding previously cached master state.");
         }
-        let (old, valid) = (replication.history, replication.offset + 1);
+        let old = replication.history;
+        let valid = replication.offset + 1;
         replication.former = Some((old, replication.offset));
         replication.history = id;
         effects.log(format!(

@@ -42,10 +42,8 @@ fn run_line(world: &mut World<ZooKeeper>, id: RequestId, words: &Rc<[String]>) {
     let Some(client) = environment.programs.get(id) else {
         return;
     };
-    let (node, is_closed) = (
-        client.node,
-        client.state.session.shown == PromptState::Closed,
-    );
+    let node = client.node;
+    let is_closed = client.state.session.shown == PromptState::Closed;
     environment.emit_program(id, node, ProgramEvent::Typed(Rc::clone(words)));
     if is_closed && needs_session(&words[0]) {
         end_line(

@@ -134,7 +134,8 @@ fn parse_write(arguments: &Arguments) -> Result<Option<Write>, Mistake> {
 }
 
 fn create_mode(arguments: &Arguments) -> Result<CreateMode, Mistake> {
-    let (is_ephemeral, is_sequential) = (arguments.has("e"), arguments.has("s"));
+    let is_ephemeral = arguments.has("e");
+    let is_sequential = arguments.has("s");
     if arguments.has("c") {
         let problem =
             "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.";

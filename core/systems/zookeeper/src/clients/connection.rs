@@ -18,7 +18,8 @@ pub(super) fn connect(world: &mut World<ZooKeeper>, id: RequestId) {
     session.attempt += 1;
     session.link = Link::Opening;
     session.shown = PromptState::Connecting;
-    (session.heard_at, session.sent_at) = (now, now);
+    session.heard_at = now;
+    session.sent_at = now;
     let socket = Socket {
         client: id,
         attempt: session.attempt,
@@ -66,7 +67,8 @@ pub(super) fn send_waiting(world: &mut World<ZooKeeper>, id: RequestId) {
     if is_paused || session.link != Link::Up {
         return;
     }
-    let (server, attempt) = (session.server(), session.attempt);
+    let server = session.server();
+    let attempt = session.attempt;
     let socket = Socket {
         client: id,
         attempt,

@@ -31,7 +31,8 @@ pub(super) fn end_line_with(
     let Some((client, User::Cli(cli))) = client.map(|client| (client, &client.state.user)) else {
         return;
     };
-    let (node, is_single) = (client.node, cli.is_single);
+    let node = client.node;
+    let is_single = cli.is_single;
     environment.emit_output(id, node, text, Some(outcome));
     if is_single {
         leave(environment, id, status);
@@ -108,7 +109,8 @@ pub(super) fn show_event(environment: &mut Environment<ZooKeeper>, id: RequestId
     let Some((client, User::Cli(cli))) = client.map(|client| (client, &client.state.user)) else {
         return;
     };
-    let (node, is_idle) = (client.node, cli.is_idle);
+    let node = client.node;
+    let is_idle = cli.is_idle;
     if cli.prints_watches {
         environment.emit_output(id, node, text.to_owned(), None);
         if is_idle {
@@ -122,7 +124,8 @@ pub(super) fn prompt(environment: &mut Environment<ZooKeeper>, id: RequestId) {
     let Some(client) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, shown) = (client.node, client.state.session.shown);
+    let node = client.node;
+    let shown = client.state.session.shown;
     if let User::Cli(cli) = &mut client.state.user {
         cli.is_idle = true;
         let state = match shown {

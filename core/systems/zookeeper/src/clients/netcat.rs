@@ -39,7 +39,8 @@ pub(super) fn send_word(world: &mut World<ZooKeeper>, id: RequestId, words: &[St
         return;
     };
     client.state.session.link = Link::Up;
-    let (node, server) = (client.node, client.state.session.server());
+    let node = client.node;
+    let server = client.state.session.server();
     let typed = ProgramEvent::Typed(words.into());
     world.environment.emit_program(id, node, typed);
     let socket = Socket {

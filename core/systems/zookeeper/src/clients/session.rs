@@ -85,7 +85,8 @@ fn check_server(world: &mut World<ZooKeeper>, socket: Socket) {
 
 /// Handles what a server tells a client.
 pub(super) fn on_told(environment: &mut Environment<ZooKeeper>, socket: Socket, what: ToClient) {
-    let (now, id) = (environment.now, socket.client);
+    let now = environment.now;
+    let id = socket.client;
     let Some(client) = environment.programs.get_mut(id) else {
         return;
     };

@@ -61,7 +61,8 @@ fn start_worker(world: &mut World<ZooKeeper>, number: u32) -> RequestId {
         .filter_map(|index| NodeId::new(u8::try_from(index + 1).ok()?))
         .collect();
     let environment = &mut world.environment;
-    let (id, node) = (environment.programs.next_id(), servers[0]);
+    let id = environment.programs.next_id();
+    let node = servers[0];
     let words = [WORKER.to_owned(), number.to_string()];
     environment.emit_program(id, node, ProgramEvent::Started(words.as_slice().into()));
     let worker = Worker {
@@ -133,7 +134,8 @@ pub(super) fn end_worker_command(
     let Some(client) = environment.programs.get_mut(id) else {
         return;
     };
-    let (node, User::Worker(worker)) = (client.node, &mut client.state.user) else {
+    let node = client.node;
+    let User::Worker(worker) = &mut client.state.user else {
         return;
     };
     let Some(command) = worker.command.take() else {

@@ -180,7 +180,8 @@ impl Server {
 
     /// Handles the vote of a server that has a leader. If a majority has the same, the server follows it.
     fn on_settled(&mut self, from: NodeId, said: Notification, now_ms: u64, effects: &mut Effects) {
-        let (node, round) = (self.node, self.round);
+        let node = self.node;
+        let round = self.round;
         let Phase::Looking(looking) = &mut self.phase else {
             return;
         };

@@ -105,7 +105,8 @@ impl Server {
             return;
         };
         following.heard_ms = now_ms;
-        let (leader, connection) = (following.leader, following.connection);
+        let leader = following.leader;
+        let connection = following.connection;
         match body {
             Body::Closed => self.on_leader_closed(now_ms, effects),
             Body::LeaderInfo { epoch } => self.accept_epoch(epoch, now_ms, effects),

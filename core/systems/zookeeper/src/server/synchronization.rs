@@ -26,7 +26,8 @@ impl Server {
             return;
         };
         learner.progress = Progress::Synchronizing;
-        let (connection, epoch) = (learner.connection, leading.epoch);
+        let connection = learner.connection;
+        let epoch = leading.epoch;
         let proposals = leading.outstanding.iter();
         let outstanding: Vec<_> = proposals
             .map(|proposal| Rc::clone(&proposal.change))
@@ -60,10 +61,12 @@ impl Server {
     /// Decides what a follower with this last change gets, and after which index its changes begin.
     fn choose_start(&self, node: NodeId, has: Zxid, effects: &mut Effects) -> (Start, u64) {
         let files = &self.storage.files;
-        let (own, last) = (self.tree.zxid, self.tree.changes);
+        let own = self.tree.zxid;
+        let last = self.tree.changes;
         let zxid_at = |index: u64| files.change(index).map(|change| change.zxid);
         let first = last.saturating_sub(RECENT).max(files.snapshot.changes + 1);
-        let (newest, oldest) = (zxid_at(last), zxid_at(first));
+        let newest = zxid_at(last);
+        let oldest = zxid_at(first);
         let server = node.number();
         effects.log(format!(
             "LearnerHandler: Synchronizing with Learner sid: {server} maxCommittedLog={} \
@@ -71,7 +74,8 @@ impl Server {
             newest.unwrap_or_default(),
             oldest.unwrap_or_default()
         ));
-        let (newest, oldest) = (newest.unwrap_or(own), oldest.unwrap_or(own));
+        let newest = newest.unwrap_or(own);
+        let oldest = oldest.unwrap_or(own);
         // This number marks the start of a leader's epoch, and no entry of the log has it.
         let is_start_of_epoch = has.counter() == 0;
         if has == own {

@@ -280,7 +280,8 @@ impl Marking {
     }
 
     fn conclude(&mut self, review: &Review) -> Finding {
-        let (judge, (student, _)) = (review.judge(), self.hand_in(self.rows.len()));
+        let judge = review.judge();
+        let (student, _) = self.hand_in(self.rows.len());
         let person = Rc::new(Person::new(student.line, &student.name, &student.identity));
         let likeness = self.seen.add(&person, review.recording(), judge);
         if let Some(copy @ Likeness::Copy(_)) = likeness {

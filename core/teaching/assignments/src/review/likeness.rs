@@ -98,7 +98,8 @@ impl SeenRuns {
     }
 
     fn add_beginning(&mut self, person: &Rc<Person>, seed: u64, judge: &Judge) -> Option<Likeness> {
-        let (mut before, mut shared) = (0, None);
+        let mut before = 0;
+        let mut shared = None;
         for (deeds, deed) in (1..=MAX_COMPARED_DEEDS).zip(judge.counted_deeds()) {
             let new = (self.beginnings.len() + 1, Rc::clone(person));
             let step = (seed, before, deed.moment.at, deed.text.clone());

@@ -67,7 +67,8 @@ impl Review {
     /// A note if the run has an older behaviour, under which the task may have been easier.
     #[must_use]
     pub fn behaviour_note(&self) -> Option<String> {
-        let (own, present) = (self.recording().setup.behaviour, Behaviour::PRESENT);
+        let own = self.recording().setup.behaviour;
+        let present = Behaviour::PRESENT;
         (own < present).then(|| format!("recorded under the older behaviour {own} (now {present})"))
     }
 }

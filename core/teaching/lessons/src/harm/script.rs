@@ -97,7 +97,8 @@ impl Script {
 impl PlayedScript {
     /// Plays a further step.
     pub fn play(&mut self, step: &str) {
-        let (first, began_at) = (self.run().trace().len(), self.run().now());
+        let first = self.run().trace().len();
+        let began_at = self.run().now();
         let (output, statuses): (String, Vec<i32>) = Script::lines(step)
             .filter_map(|line| self.console.run_line_with_status(line))
             .unzip();

@@ -35,9 +35,12 @@ impl Searched {
     pub fn bounds(change: RuleChange) -> Bounds {
         let mut bounds = Self::BOUNDS;
         if needs_reconfiguration(change) {
-            (bounds.reconfigurations, bounds.terms, bounds.messages) = (1, 2, 0);
+            bounds.reconfigurations = 1;
+            bounds.terms = 2;
+            bounds.messages = 0;
         } else if needs_snapshot(change) {
-            (bounds.snapshots, bounds.terms) = (2, 2);
+            bounds.snapshots = 2;
+            bounds.terms = 2;
         }
         bounds
     }

@@ -29,7 +29,8 @@ pub(super) fn blocks(source: &str) -> Result<Vec<(usize, Block)>, SceneError> {
     let mut reader = Reader::new(&prepared, "lecture");
     let mut all = Vec::new();
     while let Some((event, range)) = reader.events.next() {
-        let (mut line, typed) = (reader.line(&range), &prepared[range.clone()]);
+        let mut line = reader.line(&range);
+        let typed = &prepared[range.clone()];
         let block = match event {
             Event::Start(Tag::MetadataBlock(_)) => Block::Settings(reader.plain()),
             Event::Start(Tag::Heading { .. }) => {

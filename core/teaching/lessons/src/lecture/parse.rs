@@ -26,7 +26,8 @@ impl Lecture {
     /// # Errors
     /// The first mistake in the file, with its line.
     pub fn parse(source: &str) -> Result<Self, SceneError> {
-        let (mut sections, mut total) = (Vec::<Section>::new(), None);
+        let mut sections = Vec::<Section>::new();
+        let mut total = None;
         for (line, block) in blocks_of(source)? {
             match (block, sections.last_mut()) {
                 (Block::Settings(settings), None) => {
@@ -76,7 +77,8 @@ fn read_settings(
 ) -> Result<Option<(usize, u32)>, SceneError> {
     let mut total = None;
     for named in named_values(first, settings, &[]) {
-        let (line, value) = (named.line, unquoted(&named.value));
+        let line = named.line;
+        let value = unquoted(&named.value);
         let refuse = |reason: String| Err(SceneError::new(line, reason));
         match &*named.name.to_lowercase() {
             "lecture" | "title" if sections.is_empty() => {

@@ -116,7 +116,8 @@ impl Section {
 
     /// The part, whose time is not planned yet, and its length.
     pub(super) fn finish(mut self) -> Result<(Part, Length), SceneError> {
-        let (typed, line) = (std::mem::take(&mut self.heading), self.line);
+        let typed = std::mem::take(&mut self.heading);
+        let line = self.line;
         let heading = Heading::read(&typed);
         let located = |reason: String| SceneError::new(line, reason);
         let (content, minutes) = match heading.kind {
@@ -156,7 +157,8 @@ impl Section {
     }
 
     fn slide(&mut self, heading: &Heading<'_>) -> Result<Content, String> {
-        let (title, lines) = (title_of(heading)?, std::mem::take(&mut self.lines));
+        let title = title_of(heading)?;
+        let lines = std::mem::take(&mut self.lines);
         if title.spans.is_empty() {
             return Err("the slide has no title".to_owned());
         }
@@ -213,7 +215,8 @@ fn meant_heading(title: &str) -> Option<String> {
             .unwrap_or(title)
             .trim_matches([' ', '*', '`'])
     };
-    let (last_word, subject) = (after(&[' ', ':']), after(&[':']));
+    let last_word = after(&[' ', ':']);
+    let subject = after(&[':']);
     let small = title.to_lowercase();
     let has = |beginning: &str| {
         small

@@ -57,7 +57,8 @@ impl LecturePlace {
     /// Adds the place to the fragment of a lecture.
     #[must_use]
     pub fn add_to(self, fragment: &str) -> String {
-        let (part, pause) = (self.part + 1, self.pause + 1);
+        let part = self.part + 1;
+        let pause = self.pause + 1;
         format!("{fragment}&part={part}&pause={pause}")
     }
 }
@@ -99,7 +100,8 @@ impl LectureSource {
             let number = |it: &str| it.strip_prefix(key)?.parse::<usize>().ok()?.checked_sub(1);
             parameters.clone().find_map(number).unwrap_or(0)
         };
-        let (part, pause) = (index("part="), index("pause="));
+        let part = index("part=");
+        let pause = index("pause=");
         // A packed text has a dot after its version, whereas a name has none.
         let found = if named.contains('.') {
             let unpacked = link::decode_text(named).map(Self::Text);

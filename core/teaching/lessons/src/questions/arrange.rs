@@ -69,7 +69,8 @@ impl Arrangement {
     /// # Errors
     /// The arrangement does not work now, or needs more than console lines.
     pub fn lines(self, run: &Run) -> Result<(NodeId, String), Obstacle> {
-        let (connected, mut cast) = (ConnectedVoters::of(run.frame(), run.setup()), Cast::of(run));
+        let connected = ConnectedVoters::of(run.frame(), run.setup());
+        let mut cast = Cast::of(run);
         let lines = match self {
             Self::Members(change) => match change.accepted_at(run)?.saturating_sub(run.now()) {
                 0 => vec![change.line()],

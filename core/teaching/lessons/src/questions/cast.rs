@@ -35,8 +35,10 @@ pub(super) struct Cast {
 
 impl Cast {
     pub(super) fn of(run: &Run) -> Self {
-        let (frame, setup) = (run.frame(), run.setup());
-        let (connected, system) = (ConnectedVoters::of(frame, setup), setup.system_kind());
+        let frame = run.frame();
+        let setup = run.setup();
+        let connected = ConnectedVoters::of(frame, setup);
+        let system = setup.system_kind();
         let leader = frame.leader().map_or(prompt_node(frame), |own| own.node);
         let without =
             |node| Vec::from_iter(connected.working.iter().copied().filter(|it| *it != node));
@@ -44,7 +46,8 @@ impl Cast {
         let from_end = |place| followers.iter().copied().nth_back(place).unwrap_or(leader);
         let (spare, most) =
             followers.split_at(followers.len().saturating_sub(connected.majority()));
-        let (key, latency) = (first_shelf(run), setup.network.latency);
+        let key = first_shelf(run);
+        let latency = setup.network.latency;
         let is_new = frame
             .node(leader)
             .is_none_or(|node| node.value(&key).is_none());

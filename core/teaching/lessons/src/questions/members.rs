@@ -54,7 +54,8 @@ impl MembershipChange {
         let peers = voters.iter().filter(|voter| **voter != leader.node);
         let mut times: Vec<Micros> = peers.filter_map(since).collect();
         times.sort();
-        let (connected, needed) = (times.len() + 1, needed_for_change(voters.len()));
+        let connected = times.len() + 1;
+        let needed = needed_for_change(voters.len());
         let last = times
             .get(needed - 2)
             .ok_or(Obstacle::TooFewConnected { connected, needed })?;
@@ -79,7 +80,8 @@ impl MembershipChange {
     pub(super) fn play(self, stage: &mut Stage<'_>) -> Result<(), Obstacle> {
         stage.settle()?;
         if !matches!(self, Self::Add(node, _) if is_awaited(stage.run.frame(), node)) {
-            let (now, at) = (stage.run.now(), self.accepted_at(stage.run)?);
+            let now = stage.run.now();
+            let at = self.accepted_at(stage.run)?;
             if at > now {
                 stage.wait_until(at);
                 stage.settle()?;

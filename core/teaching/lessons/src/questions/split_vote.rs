@@ -24,7 +24,8 @@ pub(super) fn split_votes(stage: &mut Stage<'_>) -> Result<(), Obstacle> {
     let [one, other] = candidates[..] else {
         return Err(Obstacle::Unfit);
     };
-    let (pairs, limit) = ([(one, other), (other, one)], stage.run.now() + MAX_SYNC_US);
+    let pairs = [(one, other), (other, one)];
+    let limit = stage.run.now() + MAX_SYNC_US;
     while pairs
         .iter()
         .any(|(from, to)| request(stage.run.frame(), *from, *to).is_none())

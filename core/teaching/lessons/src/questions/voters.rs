@@ -102,7 +102,8 @@ impl<'a> ConnectedVoters<'a> {
     }
 
     pub(super) fn has(&self, need: Need) -> bool {
-        let (frame, network) = (self.frame, &self.setup.network);
+        let frame = self.frame;
+        let network = &self.setup.network;
         let system = self.setup.system_kind();
         let mut nodes = frame.nodes.iter();
         let mut links = frame.links.iter().map(|(_, _, link)| link);
@@ -142,7 +143,8 @@ impl<'a> ConnectedVoters<'a> {
                 frame.workload.clients == 0 && self.longest_sync_us() < self.delays().min_us
             }
             Need::PlainElections => self.workers().all(|own| {
-                let (options, usual) = (options_of(own, self.setup), NodeOptions::default());
+                let options = options_of(own, self.setup);
+                let usual = NodeOptions::default();
                 (options.tick_us, options.election_ticks) == (usual.tick_us, usual.election_ticks)
                     && !options.pre_vote
                     && frame.given_timeouts(own.node).is_none()
@@ -297,11 +299,13 @@ impl<'a> ConnectedVoters<'a> {
     /// Raft's timing requirement (§5.6): messages and syncs take much less time than a timeout, and timeouts differ by more
     /// than they take.
     fn check_timing(&self) -> bool {
-        let (settings, network) = (self.frame.raft_settings(), &self.setup.network);
+        let settings = self.frame.raft_settings();
+        let network = &self.setup.network;
         let hop_us = self.delays().max_us + self.longest_sync_us();
         let timeouts = |own: &NodeFrame| timeouts_of(self.frame, self.setup, own);
         let is_sound = |own: &NodeFrame| {
-            let (options, range) = (options_of(own, self.setup), timeouts(own));
+            let options = options_of(own, self.setup);
+            let range = timeouts(own);
             let usual_us = options.tick_us * Micros::from(options.heartbeat_ticks);
             let heartbeat_us = settings.heartbeat_us().map_or(usual_us, Micros::from);
             range.min_us >= heartbeat_us + 4 * hop_us

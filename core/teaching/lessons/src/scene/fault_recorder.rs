@@ -148,7 +148,8 @@ impl FaultRecorder {
             } => {
                 self.down.insert(*node);
                 if self.leader == Some(*node) {
-                    (self.leader, self.former) = (None, Some(*node));
+                    self.leader = None;
+                    self.former = Some(*node);
                 }
             }
             EventKind::Node {
@@ -378,7 +379,8 @@ impl FaultRecorder {
             self.write(format!("{command} all{option}"));
         } else {
             for (from, to) in links {
-                let (from, to) = (self.name(from), self.name(to));
+                let from = self.name(from);
+                let to = self.name(to);
                 self.write(format!("{command} {from} > {to}{option}"));
             }
         }
@@ -431,7 +433,8 @@ impl FaultRecorder {
 
     fn write(&mut self, line: String) {
         if self.steps.is_empty() {
-            let (name, lines) = ("", Vec::new());
+            let name = "";
+            let lines = Vec::new();
             self.steps.push(PlannedFault { name, lines });
         }
         // The run did not wait for the answer to the request before.
@@ -449,7 +452,8 @@ impl FaultRecorder {
 /// The console line that starts a workload.
 #[must_use]
 pub fn clients_line(workload: &Workload) -> String {
-    let (options, usual) = (workload.maelstrom, MaelstromOptions::default());
+    let options = workload.maelstrom;
+    let usual = MaelstromOptions::default();
     let properties = [
         Some(format!("clients {}", workload.clients)),
         workload

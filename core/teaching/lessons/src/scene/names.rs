@@ -122,7 +122,8 @@ impl Names {
         located: &LocatedText,
         frame: &Frame,
     ) -> Result<Text, SceneError> {
-        let (written, mut facts) = (located.text.spans.clone(), BTreeMap::new());
+        let written = located.text.spans.clone();
+        let mut facts = BTreeMap::new();
         let filled = fill_spans::<String>(&written, &self.renaming, |name| {
             let words = self.value(name, frame)?;
             facts.insert(name.to_owned(), words.clone());

@@ -254,7 +254,8 @@ impl Scene {
         }
         if let Some(range) = self.latency {
             let latency = &mut setup.network.latency;
-            (latency.min_us, latency.max_us) = (range.min_us, range.max_us);
+            latency.min_us = range.min_us;
+            latency.max_us = range.max_us;
         }
         setup
     }
@@ -377,7 +378,8 @@ impl Scene {
             if !can_restart {
                 return Err(error(AGAIN_NEEDS_ONE_SYSTEM.to_owned()));
             }
-            let (mut setup, mut opening) = (self.setup.clone(), self.opening.clone());
+            let mut setup = self.setup.clone();
+            let mut opening = self.opening.clone();
             change_start(&mut setup, &mut opening, command.line, settings)?;
             step.again = Some((setup, opening));
             step.part.commands.remove(0);

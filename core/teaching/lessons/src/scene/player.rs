@@ -277,7 +277,8 @@ impl ScenePlayer {
         let scene = Rc::clone(&self.scene);
         loop {
             if let Some((line, id)) = self.waiting {
-                let (console, run) = (&mut self.console, &mut self.run);
+                let console = &mut self.console;
+                let run = &mut self.run;
                 if !console.advance_until_ended(run, id, at, &mut over_budget) {
                     return if self.run.now() < self.limit {
                         Ok(false)

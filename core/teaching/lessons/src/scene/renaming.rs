@@ -38,7 +38,8 @@ impl Renaming {
     }
 
     pub(crate) fn text(&self, text: &str) -> String {
-        let (mut renamed, mut at) = (String::with_capacity(text.len()), 0);
+        let mut renamed = String::with_capacity(text.len());
+        let mut at = 0;
         while let Some(sign) = text[at..].chars().next() {
             let (before, rest) = text.split_at(at);
             if !before.ends_with(continues_word)

@@ -30,7 +30,8 @@ fn replay(table: &Table, history_steps: &[HistoryStep]) -> Option<Vec<Held>> {
         ..Setup::of_system(SystemKind::Raft)
     };
     let latency = &mut setup.network.latency;
-    (latency.min_us, latency.max_us) = (DELAY_US, DELAY_US);
+    latency.min_us = DELAY_US;
+    latency.max_us = DELAY_US;
     setup.disk.sync = DurationRange {
         min_us: DELAY_US,
         max_us: DELAY_US,

@@ -106,7 +106,8 @@ impl Header {
                 self.seed = seed.ok_or_else(|| error("a whole number below 2^64"))?;
             }
             "settings" => {
-                let (options, settings) = (&mut self.setup.options, &mut self.opening.settings);
+                let options = &mut self.setup.options;
+                let settings = &mut self.opening.settings;
                 parse_settings_of(&self.systems, value, options, settings).map_err(located)?;
             }
             "picture" => self.picture = Some(Picture::read(value, &self.systems).map_err(located)?),

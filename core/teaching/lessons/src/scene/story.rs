@@ -271,7 +271,8 @@ struct Teller {
 
 impl Teller {
     fn beat(&mut self, example: &Example, index: usize, passage: &Passage) -> Beat {
-        let (rounds, term) = (example.rounds(), passage.term);
+        let rounds = example.rounds();
+        let term = passage.term;
         let position = rounds.partition_point(|round| round.term() < term);
         let round = &rounds[position];
         let leader = round.leader();
@@ -294,11 +295,14 @@ impl Teller {
         match passage.sentences[..] {
             [Sentence::Appends { count, .. }] => {
                 let lines = batches(count).map(|batch| format!("propose {leader} {batch}\n"));
-                (beat.kind, beat.history_steps) = (BeatKind::Append, lines.collect());
+                beat.kind = BeatKind::Append;
+                beat.history_steps = lines.collect();
             }
             [Sentence::Replicates { last, .. }] => {
-                (beat.kind, beat.history_steps) = (BeatKind::Copies, replication(round));
-                let (holders, is_last) = (receivers(round, last), position + 1 == rounds.len());
+                beat.kind = BeatKind::Copies;
+                beat.history_steps = replication(round);
+                let holders = receivers(round, last);
+                let is_last = position + 1 == rounds.len();
                 // Followers learn of a commit only from a further message, and the story would end without one.
                 if is_last && round.appends() > 0 && holders.len() >= passage.nodes.len() / 2 {
                     beat.history_steps +=
@@ -313,7 +317,8 @@ impl Teller {
 
     /// The nodes that restart, and the lines up to the end of the election.
     fn election(&mut self, round: &Round) -> (Vec<NodeId>, String) {
-        let (leader, voters) = (round.leader(), round.voters());
+        let leader = round.leader();
+        let voters = round.voters();
         // Otherwise the previous leader would go on taking itself for the leader, and could not stand again.
         let deposed = self
             .leader

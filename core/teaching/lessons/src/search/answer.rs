@@ -183,7 +183,8 @@ fn about_change(
     outcome: &Outcome,
     spelling: Spelling,
 ) -> Vec<Wording> {
-    let (mut sentences, is_unseen) = (Vec::new(), outcome.unseen.contains(change));
+    let mut sentences = Vec::new();
+    let is_unseen = outcome.unseen.contains(change);
     if is_unseen {
         sentences.push(wording!(
             "The change “{change}” was not checked, because it affects only what clients see, and the search has no clients.",

@@ -150,7 +150,8 @@ impl Events<'_> {
         if self.any(|other| matches!(other, EventKind::Delivered { sent, .. } | EventKind::Lost { sent, .. } if *sent == id)) {
             return None;
         }
-        let (from, to) = (packet.from, packet.to);
+        let from = packet.from;
+        let to = packet.to;
         let is_duplicate = self.any(
             |other| matches!(other, EventKind::Delivered { packet: twin, .. } if twin == packet),
         );
@@ -175,11 +176,10 @@ fn is_reply(packet: &Packet) -> bool {
 
 /// The sentence about a message being sent; `None` for a RequestVote, which the election implies.
 fn sending(packet: &Packet) -> Option<Wording> {
-    let (from, to) = (packet.from, packet.to);
-    let (first, last) = (
-        u64::from(packet.index) + 1,
-        u64::from(packet.index) + u64::from(packet.entries),
-    );
+    let from = packet.from;
+    let to = packet.to;
+    let first = u64::from(packet.index) + 1;
+    let last = u64::from(packet.index) + u64::from(packet.entries);
     Some(match packet.kind {
         MessageKind::Append if packet.entries == 0 => {
             wording!("{from} sends a heartbeat to {to}.", from = from, to = to)
@@ -213,7 +213,9 @@ fn sending(packet: &Packet) -> Option<Wording> {
 }
 
 fn late_arrival(packet: &Packet) -> Wording {
-    let (from, to, term) = (packet.from, packet.to, u64::from(packet.term));
+    let to = packet.to;
+    let term = u64::from(packet.term);
+    let from = packet.from;
     let call = match packet.kind {
         MessageKind::VoteRequest | MessageKind::VoteResponse => "RequestVote",
         kind if kind == MessageKind::Snapshot || answers_snapshot(packet) => "InstallSnapshot",
@@ -239,7 +241,8 @@ fn late_arrival(packet: &Packet) -> Wording {
 }
 
 fn role_change(was: &NodeFrame, is: &NodeFrame) -> Option<Wording> {
-    let (node, term) = (is.node, is.term);
+    let node = is.node;
+    let term = is.term;
     let led = was.role() == Some(Role::Leader);
     match is.role()? {
         Role::Leader if !led || term != was.term => Some(wording!(

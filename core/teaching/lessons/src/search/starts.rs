@@ -28,15 +28,15 @@ fn own_start(change: RuleChange) -> Option<(&'static str, u64, u64)> {
 /// The table of a run in which a change does its harm, with bounds that just include that run.
 #[must_use]
 pub fn around_known_run(change: RuleChange) -> Option<SearchProblem> {
-    let (script, changes) = (Script::of(change)?, RuleChanges::default().with(change));
+    let script = Script::of(change)?;
+    let changes = RuleChanges::default().with(change);
     if let Some((table, terms, entries)) = own_start(change) {
         let mut question = SearchProblem::new(Some(table.parse().ok()?), changes, None);
         let bounds = &mut question.bounds;
-        (bounds.terms, bounds.entries) = (terms, entries);
-        (bounds.snapshots, bounds.reconfigurations) = (
-            bounds.snapshots.min(entries),
-            bounds.reconfigurations.min(1),
-        );
+        bounds.terms = terms;
+        bounds.entries = entries;
+        bounds.snapshots = bounds.snapshots.min(entries);
+        bounds.reconfigurations = bounds.reconfigurations.min(1);
         return Some(question);
     }
     let played = script.play(changes, Script::SEED).ok()?;

@@ -18,7 +18,8 @@ impl Credit {
     #[must_use]
     pub fn share_of(self, points: u32) -> u32 {
         let beyond_given = |count: usize| count.saturating_sub(self.given) as u64;
-        let (reached, needed) = (beyond_given(self.held), beyond_given(self.goals));
+        let reached = beyond_given(self.held);
+        let needed = beyond_given(self.goals);
         let share = (u64::from(points) * reached + needed / 2).checked_div(needed);
         share
             .and_then(|it| u32::try_from(it).ok())

@@ -121,7 +121,8 @@ pub(super) fn section_name(heading: &str) -> String {
 /// An error of the reader or the player of lessons, in the words of a task.
 pub(super) fn about_task(mut error: SceneError) -> SceneError {
     for article in ["a ", "the ", "every "] {
-        let (old, new) = (format!("{article}lesson "), format!("{article}task "));
+        let old = format!("{article}lesson ");
+        let new = format!("{article}task ");
         error.reason = error.reason.replace(&old, &new);
     }
     error
@@ -260,7 +261,8 @@ impl Task {
             }
             "settings" => {
                 let system = self.setup.system_kind();
-                let (options, settings) = (&mut self.setup.options, &mut self.opening.settings);
+                let options = &mut self.setup.options;
+                let settings = &mut self.opening.settings;
                 glassraft_console::parse_settings_of(&[system], value, options, settings)?;
             }
             "picture" => self.picture = Some(Picture::read(value, &[self.setup.system_kind()])?),

@@ -82,7 +82,8 @@ impl Task {
     /// Fails like [`Self::prepare`], and also if the run does not begin with the setup, the seed and the preparation of the task.
     pub fn prepare_for(&self, recording: &Recording) -> Result<PreparedTask, SceneError> {
         let (_, prepared) = self.prepare_under(recording.setup.behaviour)?;
-        let (own, start) = (&prepared.preparation, prepared.start);
+        let own = &prepared.preparation;
+        let start = prepared.start;
         let first_deed = recording.actions.get(own.actions.len());
         let is_same = (&recording.setup, recording.seed) == (&own.setup, own.seed)
             && recording.actions.starts_with(&own.actions)

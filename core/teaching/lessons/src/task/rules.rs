@@ -63,7 +63,9 @@ impl Task {
 /// A line without its comment, and with only the spaces that matter.
 fn bare(line: &str) -> String {
     let mut kept = String::new();
-    let (mut quote, mut is_escaped, mut follows_space) = (None, false, true);
+    let mut quote = None;
+    let mut is_escaped = false;
+    let mut follows_space = true;
     for sign in line.chars() {
         let is_literal = is_escaped || quote.is_some();
         if !is_literal && sign.is_whitespace() {

@@ -64,7 +64,8 @@ impl Task {
         task.goals.extend(extras.goals);
         task.hints.extend(extras.hints);
         if !extras.solution.is_empty() {
-            (task.solution, task.solution_line) = (extras.solution, extras.solution_line);
+            task.solution = extras.solution;
+            task.solution_line = extras.solution_line;
         }
         // `{random}` usually depends on the number of its line, and thus on the text above it.
         let mut names = Names::default();

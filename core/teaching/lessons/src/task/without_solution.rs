@@ -13,7 +13,8 @@ pub fn without_solution(text: &str) -> String {
     let clean = clean_text(text);
     let source = with_plain_blanks(&clean);
     let mut reader = Reader::new(&source, "task");
-    let (mut kept, mut kept_from) = (String::new(), Some(0));
+    let mut kept = String::new();
+    let mut kept_from = Some(0);
     while let Some((event, range)) = reader.events.next() {
         if let Event::Start(Tag::Heading {
             level: HeadingLevel::H2,

@@ -38,7 +38,9 @@ impl Timing {
 
 impl Reign {
     fn wording(&self) -> Wording {
-        let (node, term, from) = (self.node, self.term, time(self.from_us));
+        let node = self.node;
+        let term = self.term;
+        let from = time(self.from_us);
         match self.until_us {
             Some(us) if self.has_crashed => wording!(
                 "{node} leads term {term} from {time} until it crashes at {end}.",

@@ -46,7 +46,8 @@ pub(super) struct Watch {
 impl Watch {
     /// Observes at most about `max_elections` elections.
     pub(super) fn run(timing: &Timing, max_elections: usize) -> Result<(Self, End), Wording> {
-        let (mut run, mut watch) = (timing.run()?, Self::default());
+        let mut run = timing.run()?;
+        let mut watch = Self::default();
         let leaders = run
             .frame()
             .nodes
@@ -74,7 +75,8 @@ impl Watch {
             run.advance(at_us);
             watch.crash(&mut run, node)?;
         }
-        let (last_crash_us, mut calm) = (watch.now, None);
+        let last_crash_us = watch.now;
+        let mut calm = None;
         let is_quiet_start = timing.crashes.is_empty() && watch.reigns.is_empty();
         let mut hopeless = obstacle(timing, run.frame()).filter(|_| is_quiet_start);
         while watch.has_room(&run, max_elections) && watch.instant(&mut run, Micros::MAX) {
@@ -112,17 +114,16 @@ impl Watch {
     }
 
     fn crash(&mut self, run: &mut Run, node: NodeId) -> Result<(), Wording> {
-        let (event, at_us, term) = (
-            run.trace().len(),
-            run.now(),
-            run.frame().nodes[node.index()].term,
-        );
+        let event = run.trace().len();
+        let at_us = run.now();
+        let term = run.frame().nodes[node.index()].term;
         run.act(Action::Crash { node })
             .map_err(|error| error.to_string())?;
         for (id, effect) in run.trace().since(EventId(event)) {
             self.note_traffic(id.0, effect, false);
         }
-        (self.now, self.unsettled_us) = (at_us, at_us);
+        self.now = at_us;
+        self.unsettled_us = at_us;
         self.steps.push(Step {
             event,
             at_us,
@@ -135,7 +136,8 @@ impl Watch {
             .iter_mut()
             .find(|own| own.node == node && own.until_us.is_none())
         {
-            (ended.until_us, ended.has_crashed) = (Some(at_us), true);
+            ended.until_us = Some(at_us);
+            ended.has_crashed = true;
         }
         Ok(())
     }
@@ -155,7 +157,8 @@ impl Watch {
                 .any(|note| matches!(note, Note::Ruled(_, Ruling::VoteDisregarded)));
 
             for (id, event) in run.trace().since(first) {
-                let (at, earlier) = (event.node().index(), self.steps.len());
+                let at = event.node().index();
+                let earlier = self.steps.len();
                 if id == first && is_heeded {
                     self.note_input(id.0, event, &nodes[at], &run.frame().nodes[at]);
                 } else if id == first
@@ -208,7 +211,9 @@ impl Watch {
     }
 
     fn note_input(&mut self, id: u64, event: &Event, before: &Rc<NodeFrame>, after: &NodeFrame) {
-        let (node, mut kinds, mut peer) = (after.node, Vec::new(), after.node);
+        let node = after.node;
+        let mut kinds = Vec::new();
+        let mut peer = after.node;
         let had_led = before.role() == Some(Role::Leader);
         if after.role() == Some(Role::Follower) && before.role() != after.role() {
             kinds.push(StepKind::StepsDown);
@@ -250,7 +255,8 @@ impl Watch {
             kinds.push(StepKind::Wins(peer));
             self.reigns.push(reign(after, self.now));
         }
-        let (at_us, term) = (self.now, after.term);
+        let at_us = self.now;
+        let term = after.term;
         self.steps.extend(kinds.into_iter().map(|kind| Step {
             event: id,
             at_us,

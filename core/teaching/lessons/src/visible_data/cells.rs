@@ -55,11 +55,9 @@ pub fn of_users(frame: &Frame) -> Vec<u64> {
 pub fn compared(frame: &Frame, step: &RaftStep) -> Option<Vec<(NodeId, u64)>> {
     let packet = step.received()?.packet;
     step.reply()?;
-    let (before, term, index) = (
-        &step.before,
-        u64::from(packet.term),
-        u64::from(packet.index),
-    );
+    let before = &step.before;
+    let term = u64::from(packet.term);
+    let index = u64::from(packet.index);
     let is_paper = before.has_paper_raft();
     let own = match packet.kind {
         // What a snapshot has replaced cannot be compared.

@@ -40,7 +40,8 @@ fn read_words(named: &mut Named, text: &str) {
         add(&mut named.variables, variable);
     }
     named.has_catalogs |= text.contains("catalog");
-    let (mut follows_noun, mut last_index) = (false, None);
+    let mut follows_noun = false;
+    let mut last_index = None;
     let mut previous = String::new();
     for written in text.replace('–', " to ").split(' ') {
         let word = written.trim_matches(|letter: char| "(),.:;?!\"“”".contains(letter));

@@ -35,7 +35,8 @@ pub struct Report {
 
 impl Report {
     pub(super) fn of(table: &Table, answers: &Answers) -> Self {
-        let (candidates, reasons) = (answers.candidates().iter(), table.ranking_reasons());
+        let candidates = answers.candidates().iter();
+        let reasons = table.ranking_reasons();
         Self {
             reach: Reach::of(answers.possible()),
             caveats: answers.caveats(),

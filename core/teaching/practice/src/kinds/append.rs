@@ -128,12 +128,14 @@ impl Append {
 
     /// The checks in their order, up to the first that fails.
     fn reasons(&self) -> Vec<Reason> {
-        let (own, fields) = (self.delivery.own(), self.fields());
+        let own = self.delivery.own();
+        let fields = self.fields();
         let mut reasons = vec![self.delivery.term_reason(fields.term)];
         if fields.term < own.term {
             return reasons;
         }
-        let (index, term) = (fields.prev_index, fields.prev_term);
+        let index = fields.prev_index;
+        let term = fields.prev_term;
         let compared = match term_at(&own.log, index) {
             Some(stored) if stored == term => {
                 format!("log[{index}].term {stored} = prevLogTerm {term}")
@@ -162,7 +164,9 @@ impl Append {
                 check: None,
             },
         });
-        let (before, leader, last) = (own.commit, fields.commit, fields.last_index());
+        let before = own.commit;
+        let leader = fields.commit;
+        let last = fields.last_index();
         let after = before.max(leader.min(last));
         reasons.push(Reason::new(
             wording!(
@@ -174,7 +178,8 @@ impl Append {
     }
 
     fn parts(&self) -> Vec<Part> {
-        let (own, fields) = (self.delivery.own(), self.fields());
+        let own = self.delivery.own();
+        let fields = self.fields();
         let terms: BTreeSet<u64> = own.log.iter().chain(fields.entries).copied().collect();
         let log = Input::Log {
             start: own.log.clone(),
@@ -192,7 +197,8 @@ impl Append {
 
     /// Two successes that differ in the log or in commitIndex, and two failures that differ in the term.
     fn poll(&self, right: &Answer, dice: &mut Dice) -> Poll {
-        let (own, fields) = (self.delivery.own(), self.fields());
+        let own = self.delivery.own();
+        let fields = self.fields();
         let failures = [true, false].map(|it| answer(false, it, &own.log, own.commit));
         let head = &own.log[..own.log.len().min(length(fields.prev_index))];
         let cut = [head, fields.entries].concat();
@@ -231,7 +237,8 @@ impl Append {
 
 impl Subject for Append {
     fn content(&self, dice: &mut Dice) -> Content {
-        let (delivery, fields) = (&self.delivery, self.fields());
+        let delivery = &self.delivery;
+        let fields = self.fields();
         let right = self.real_answer(None).expect("a correct node replies");
         let commit = delivery.own().commit;
         Content {
@@ -263,7 +270,8 @@ impl Subject for Append {
     }
 
     fn demonstration(&self, right: &Answer) -> Demonstration {
-        let (fields, to) = (self.fields(), self.delivery.to);
+        let fields = self.fields();
+        let to = self.delivery.to;
         let entries = Value::Log(fields.entries.to_vec()).to_string();
         let message = format!(
             "AppendEntries {}",

@@ -114,16 +114,20 @@ impl AppendCase {
         let mut others = NodeId::first(NODES).filter(|it| *it != leader);
         let follower = others.nth(dice.position(2))?;
         let voter = NodeId::first(NODES).find(|it| ![leader, follower].contains(it))?;
-        let (own, other) = (sketch.log(leader), sketch.log(follower));
-        let (appends, common) = (dice.position(4), shared(own, other));
+        let own = sketch.log(leader);
+        let other = sketch.log(follower);
+        let appends = dice.position(4);
+        let common = shared(own, other);
         // A follower that has rejected a request is in the leader's term.
         let rejections = match (order, trap) {
             (Greater, _) => 0,
             (_, Trap::OtherTerm | Trap::Gap) => dice.position(own.len() - common + 1),
             _ => own.len() - common,
         };
-        let (prev, total) = (own.len() - rejections, own.len() + appends);
-        let (matches, last) = (prev == common, prev + entries);
+        let prev = own.len() - rejections;
+        let total = own.len() + appends;
+        let matches = prev == common;
+        let last = prev + entries;
         let has_conflict = matches && entries > 0 && other.len() > prev;
         let fits = match trap {
             Trap::Outdated => matches,
@@ -152,7 +156,9 @@ impl AppendCase {
 
     /// Plays a plan, and returns the request that the leader sends next.
     fn play(self, plan: Plan, cluster: &mut Cluster, dice: &mut Dice) -> Option<Request> {
-        let (Self(order, trap), leader, to) = (self, plan.leader, plan.follower);
+        let Self(order, trap) = self;
+        let leader = plan.leader;
+        let to = plan.follower;
         let term = cluster.node(leader).term + 1;
         cluster.stand(leader, term, |node| node != to || order != Greater);
         cluster.propose(leader, plan.appends as u64);
@@ -166,7 +172,8 @@ impl AppendCase {
             cluster.replicate(leader, plan.voter, total);
         }
         for _ in 0..plan.rejections {
-            let (through, once) = (Some(0), true);
+            let through = Some(0);
+            let once = true;
             cluster.tell(leader, &Order::Replicate { to, through, once });
         }
         let own = cluster.node(leader);
@@ -200,7 +207,8 @@ impl Case for AppendCase {
     }
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
-        let (size, entries) = (Size::random(dice), self.entries(dice));
+        let size = Size::random(dice);
+        let entries = self.entries(dice);
         let (plan, mut played) = Sketch::search(NODES, dice, |sketch, random| {
             // A late request finds a follower that has caught up, so its log has its size only then.
             let is_late = matches!(self.1, Trap::Late);

@@ -59,7 +59,8 @@ impl Entry {
 
     /// Finds an entry of the leader's term that lacks one replica, a follower that lacks it, and the index to ask about.
     fn choose(self, sketch: &Sketch, dice: &mut Dice) -> Option<(u64, NodeId, u64)> {
-        let (leader, own) = (sketch.leader, sketch.log(sketch.leader));
+        let leader = sketch.leader;
+        let own = sketch.log(sketch.leader);
         let first = own.iter().position(|term| *term == sketch.term)? as u64 + 1;
         let has = |node, index| shared(sketch.log(node), own) >= length(index);
         let (key, index) = if self.is_current() {
@@ -102,7 +103,8 @@ impl Case for Entry {
         played
             .cluster
             .replicate(leader, follower, key - u64::from(is_withheld));
-        let (mut state, commit) = (played.cluster.state(), played.first_commit.min(index - 1));
+        let mut state = played.cluster.state();
+        let commit = played.first_commit.min(index - 1);
         // These are the same logs, but the news of the latest commits has yet to arrive.
         for (node, own) in NodeId::first(NODES).zip(&mut state) {
             own.commit = own.commit.min(commit);
@@ -150,7 +152,8 @@ impl Commit {
                 "A leader commits an entry from its own term once a majority stores it, including the leader."
             )
         };
-        let (index, current) = (self.index, own.term);
+        let index = self.index;
+        let current = own.term;
         let term = term_at(&own.log, index).unwrap_or(0);
         if term == current {
             return vec![Reason::new(majority(), self.counted(index))];
@@ -174,7 +177,8 @@ impl Subject for Commit {
         let rows = named(&self.state).map(|(node, own)| {
             let mut row = ShownNode::plain(node, &own.log);
             if node == self.leader {
-                (row.is_leader, row.commit) = (true, Some(own.commit));
+                row.is_leader = true;
+                row.commit = Some(own.commit);
                 let facts = [("currentTerm", own.term), ("commitIndex", own.commit)];
                 row.facts = facts.map(|(name, value)| Field::new(name, value)).into();
             }
@@ -199,7 +203,8 @@ impl Subject for Commit {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (leader, commit) = (self.leader, self.real_commit(None));
+        let leader = self.leader;
+        let commit = self.real_commit(None);
         let followers = named(&self.state).map(|(node, _)| node);
         let others = joined(followers.filter(|node| *node != leader), " ");
         let act = Act {

@@ -53,7 +53,8 @@ impl Delivery {
     /// Whether a real node agrees to the request, and its state afterwards; `None` if it halts.
     pub(super) fn outcome(&self, change: Option<RuleChange>) -> Option<(bool, LoadedNode)> {
         let mut cluster = Cluster::at(&self.state, change);
-        let (from, request) = (self.from, self.request.clone());
+        let from = self.from;
+        let request = self.request.clone();
         let sent = cluster.tell(self.to, &Order::Hand { from, request });
         let reply = sent.iter().find(|packet| packet.from == self.to)?;
         Some((!reply.reject, cluster.node(self.to)))
@@ -109,7 +110,8 @@ impl Delivery {
     /// Hands the request over. `message` has its name and its fields, `result` is the field of the reply with its
     /// value, and `checks` continues the condition on the receiver's state.
     pub(super) fn demonstration(&self, message: &str, result: &str, checks: &str) -> Demonstration {
-        let (to, from) = (self.to, self.from);
+        let to = self.to;
+        let from = self.from;
         let term = self.outcome(None).map_or(0, |(_, after)| after.term);
         let reply = format!("term {term}, {result}");
         let act = Act {

@@ -122,8 +122,11 @@ impl Change {
 
     /// All five nodes. The followers of a leader still lack its last entry.
     fn table(&self) -> String {
-        let (node, last, term) = (self.node(), self.log.len(), self.term());
-        let (old, new) = (joined(&self.old, " "), joined(&self.new, " "));
+        let node = self.node();
+        let last = self.log.len();
+        let term = self.term();
+        let old = joined(&self.old, " ");
+        let new = joined(&self.new, " ");
         let logs = NodeId::first(5).map(|other| {
             joined(
                 &self.log[..last - usize::from(self.leads && other != node)],
@@ -144,8 +147,10 @@ impl Change {
 
 impl Subject for Change {
     fn content(&self, _: &mut Dice) -> Content {
-        let (node, last) = (self.node(), self.log.len());
-        let (others, commit) = (Wording::Nodes(sorted(&self.group[1..])), last as u64 - 1);
+        let node = self.node();
+        let last = self.log.len();
+        let others = Wording::Nodes(sorted(&self.group[1..]));
+        let commit = last as u64 - 1;
         let (prompt, label) = if self.leads {
             (
                 wording!(
@@ -216,7 +221,9 @@ impl Subject for Change {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (node, is_enough, last) = (self.node(), self.is_enough(), self.log.len());
+        let node = self.node();
+        let is_enough = self.is_enough();
+        let last = self.log.len();
         let mut asked = sorted(&self.group[1..]);
         asked.retain(|other| self.stage == Stage::Joint || self.new.contains(other));
         let mut lines = vec![format!("partition {} | rest", joined(&self.group, " "))];

@@ -67,7 +67,8 @@ impl Case for Flaw {
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
         // These are drawn first, because a flaw would otherwise go with larger tables.
-        let (terms, shortest) = (3 + dice.position(2), 3 + dice.position(2));
+        let terms = 3 + dice.position(2);
+        let shortest = 3 + dice.position(2);
         let entries = 3 * shortest + 2 + dice.position(4);
         let ((logs, violation), played) = Sketch::search(NODES, dice, |sketch, random| {
             let fits = |logs: &Logs| {
@@ -150,7 +151,8 @@ impl Subject for Possible {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (story, rounds) = (Story::of(&self.example), self.example.rounds());
+        let story = Story::of(&self.example);
+        let rounds = self.example.rounds();
         let told = rounds.iter().enumerate().map(|(position, round)| {
             let beats = story.beats().iter();
             let own = beats.filter(|beat| beat.rounds().start == position);

@@ -36,7 +36,8 @@ impl Case for Trips {
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
         // The lengths and terms are drawn first, so that they say nothing about the answer. Any of them allows each of the choices.
         let own_length = 5 + dice.position(3);
-        let (other_length, terms) = (own_length - 1 + dice.position(3), 3 + dice.position(2));
+        let other_length = own_length - 1 + dice.position(3);
+        let terms = 3 + dice.position(2);
         let ((leader, follower), played) = Sketch::search(NODES, dice, |sketch, _| {
             let with_length = |length: usize| {
                 let all = NodeId::first(NODES).zip(&sketch.logs);
@@ -83,7 +84,9 @@ impl Repair {
 
 impl Subject for Repair {
     fn content(&self, _: &mut Dice) -> Content {
-        let (leader, follower, probes) = (self.leader, self.follower, self.real_probes());
+        let leader = self.leader;
+        let follower = self.follower;
+        let probes = self.real_probes();
         let own = ShownNode {
             is_leader: true,
             facts: vec![Field::new("nextIndex", self.log(leader).len() + 1)],
@@ -113,7 +116,8 @@ impl Subject for Repair {
     }
 
     fn mistakes(&self, _: &Answer) -> Vec<Mistake> {
-        let (own, other) = (self.log(self.leader), self.log(self.follower));
+        let own = self.log(self.leader);
+        let other = self.log(self.follower);
         let rejections = own.len() - shared(own, other);
         let missing = own.len().saturating_sub(other.len());
         [
@@ -136,7 +140,9 @@ impl Subject for Repair {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (leader, follower, probes) = (self.leader, self.follower, self.real_probes());
+        let leader = self.leader;
+        let follower = self.follower;
+        let probes = self.real_probes();
         let trips = (1..).zip(&probes).map(|(trip, &index)| {
             let election = (trip == 1).then(|| format!("stand {leader}\n"));
             let (text, check) = if trip < probes.len() {

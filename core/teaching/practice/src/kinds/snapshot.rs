@@ -130,7 +130,8 @@ impl Install {
 
     /// The rule that decides once the term has been accepted.
     fn log_reason(&self) -> Option<Reason> {
-        let (index, term) = (self.index, self.senders[self.index - 1]);
+        let index = self.index;
+        let term = self.senders[self.index - 1];
         let compared = |sign| {
             format!(
                 "log[{index}].term {} {sign} lastIncludedTerm {term}",
@@ -202,7 +203,8 @@ impl Subject for Install {
     }
 
     fn mistakes(&self, _: &Answer) -> Vec<Mistake> {
-        let (some, all) = (self.some, self.all());
+        let some = self.some;
+        let all = self.all();
         let covered = wording!("You kept entries that the snapshot replaces.");
         let deposed = misconception::described(RuleChange::AcceptOldLeader);
         let older = wording!("You installed a snapshot that is older than your own.");
@@ -225,7 +227,9 @@ impl Subject for Install {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (from, to, (index, count)) = (self.from, self.to, self.outcome());
+        let from = self.from;
+        let to = self.to;
+        let (index, count) = self.outcome();
         let log_of = |node| joined(if node == to { &self.log } else { &self.senders }, "");
         let clauses = [
             joined(NodeId::first(3).map(log_of), " "),

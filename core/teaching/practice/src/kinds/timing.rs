@@ -49,10 +49,8 @@ impl Case for ElectionKind {
     }
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
-        let (nodes, mut log) = (
-            dice.shuffled(NodeId::first(3)),
-            random_log(2 + dice.position(3), dice),
-        );
+        let nodes = dice.shuffled(NodeId::first(3));
+        let mut log = random_log(2 + dice.position(3), dice);
         // The less up-to-date log is as often longer as shorter.
         let term = *log.last()?;
         let mut outdated = log.clone();
@@ -125,7 +123,8 @@ impl Race {
 
     /// The delays from a candidate to its nearer peer and to the farther one.
     fn distances(&self, candidate: usize) -> (u64, u64) {
-        let (rival, third) = (self.delay(0, 1), self.delay(candidate, 2));
+        let rival = self.delay(0, 1);
+        let third = self.delay(candidate, 2);
         (rival.min(third), rival.max(third))
     }
 
@@ -148,7 +147,8 @@ impl Race {
     /// Whether the election goes as its kind says. No comparison may be a tie, the third node must not stand, and the first
     /// must not stand twice.
     fn takes_its_course(&self) -> bool {
-        let (winner, [first, second, third]) = (self.winner(), self.timeouts);
+        let winner = self.winner();
+        let [first, second, third] = self.timeouts;
         let fits = match self.election_kind {
             ElectionKind::Unopposed | ElectionKind::FirstIsBehind => self.arrival(0, 1) < second,
             ElectionKind::FirstArrivesFirst | ElectionKind::SecondArrivesFirst => {
@@ -186,7 +186,9 @@ impl Race {
 
     /// Why the winner wins.
     fn decision(&self) -> Reason {
-        let (first, second, winner) = (self.nodes[0], self.nodes[1], self.winner());
+        let first = self.nodes[0];
+        let second = self.nodes[1];
+        let winner = self.winner();
         let sum = |from: usize, to| format!("{} + {}", self.timeouts[from], self.delay(from, to));
         let in_time = format!("{} < {}", sum(0, 1), self.timeouts[1]);
         match self.election_kind {
@@ -227,7 +229,8 @@ impl Race {
 
 impl Subject for Race {
     fn content(&self, dice: &mut Dice) -> Content {
-        let (winner, time) = (self.winner(), self.elected_at());
+        let winner = self.winner();
+        let time = self.elected_at();
         let row = |place: usize| ShownNode {
             facts: vec![Field::new(
                 "electionTimeout",
@@ -285,7 +288,8 @@ impl Subject for Race {
     }
 
     fn mistakes(&self, _: &Answer) -> Vec<Mistake> {
-        let (winner, loser) = (self.winner(), 1 - self.winner());
+        let winner = self.winner();
+        let loser = 1 - self.winner();
         let (near, far) = self.distances(winner);
         let after = |place: usize, wait| self.answer(place, self.timeouts[place] + wait);
         let wrong_winner = match self.election_kind {
@@ -313,7 +317,8 @@ impl Subject for Race {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let (node, time) = (self.nodes[self.winner()], self.elected_at());
+        let node = self.nodes[self.winner()];
+        let time = self.elected_at();
         let logs = self.places().map(|place| joined(self.log_of(place), ""));
         let links = self
             .links()

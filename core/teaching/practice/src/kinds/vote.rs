@@ -144,7 +144,8 @@ impl Case for VoteCase {
     }
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
-        let (Self(order, trap), size) = (self, Size::random(dice));
+        let Self(order, trap) = self;
+        let size = Size::random(dice);
         let (cast, played) = Sketch::search(5, dice, |sketch, random| {
             let voter = random.pick(sketch.followers().filter(|it| size.fits(sketch.log(*it))))?;
             let others = || sketch.followers().filter(move |node| *node != voter);
@@ -157,7 +158,9 @@ impl Case for VoteCase {
             });
             random.pick(casts.filter(|cast| self.fits(sketch, *cast)))
         })?;
-        let (mut cluster, from, to) = (played.cluster, cast.candidate, cast.voter);
+        let mut cluster = played.cluster;
+        let from = cast.candidate;
+        let to = cast.voter;
         let term = cluster.node(from).term + 1;
         // The candidate's request is delayed, or else it is duplicated.
         let is_duplicate = order == Equal && cast.first == from;
@@ -177,7 +180,8 @@ impl Case for VoteCase {
             last_index,
             last_term,
         };
-        let (state, request) = (cluster.state(), fields.request());
+        let state = cluster.state();
+        let request = fields.request();
         let delivery = Delivery {
             state,
             from,
@@ -223,7 +227,9 @@ impl Vote {
 
     /// The checks in their order, up to the first that fails.
     fn reasons(&self) -> Vec<Reason> {
-        let (own, from, fields) = (self.delivery.own(), self.delivery.from, self.fields);
+        let own = self.delivery.own();
+        let from = self.delivery.from;
+        let fields = self.fields;
         let mut reasons = vec![self.delivery.term_reason(fields.term)];
         if fields.term < own.term {
             return reasons;
@@ -239,7 +245,8 @@ impl Vote {
             }
         }
         let (term, index) = rank(&own.log);
-        let (theirs, length) = (fields.last_term, fields.last_index);
+        let theirs = fields.last_term;
+        let length = fields.last_index;
         let mut check = format!("lastLogTerm {theirs} {} {term}", sign(theirs, term));
         if theirs == term {
             check += &format!(", lastLogIndex {length} {} {index}", sign(length, index));

@@ -36,7 +36,8 @@ pub fn observation(run: &Run, noticed: &Observation) -> Option<Phrase> {
 
 /// What the node has just noticed, or else what it believes. A lesson explains a silence itself.
 pub fn caption(run: &Run, known: &Knowledge, is_lesson: bool) -> Phrase {
-    let (node, term) = (known.own.node, known.own.term);
+    let node = known.own.node;
+    let term = known.own.term;
     latest(known)
         .and_then(|last| observation(run, last))
         .unwrap_or_else(|| match (known.own.state, known.own.leader) {

@@ -45,7 +45,8 @@ pub(crate) fn purpose(write: &ObjectWrite) -> String {
 }
 
 pub(crate) fn requested(node: NodeId, write: &ObjectWrite, is_down: bool) -> Phrase {
-    let (kind, object) = (&write.head.kind, object(write));
+    let kind = &write.head.kind;
+    let object = object(write);
     match write.revision {
         0 => phrase!(texts::AsksToCreate, node, kind, object, is_down),
         revision => phrase!(texts::AsksToWrite, node, kind, object, revision, is_down),
@@ -53,7 +54,8 @@ pub(crate) fn requested(node: NodeId, write: &ObjectWrite, is_down: bool) -> Phr
 }
 
 pub(crate) fn applied(node: NodeId, write: &ObjectWrite) -> Phrase {
-    let (kind, object) = (&write.head.kind, object(write));
+    let kind = &write.head.kind;
+    let object = object(write);
     match known_fact(&write.value) {
         Some(fact) => phrase!(
             texts::AppliedFact,

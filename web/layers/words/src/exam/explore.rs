@@ -41,7 +41,8 @@ impl ToldAnswer {
                 };
             }
         };
-        let (headline, finding) = (told(&answer.headline), answer.finding.as_ref());
+        let headline = told(&answer.headline);
+        let finding = answer.finding.as_ref();
         let panels = finding.map(panels).unwrap_or_default();
         Self {
             caveats: answer.caveats.iter().map(told).collect(),
@@ -79,7 +80,8 @@ fn panels(finding: &Finding) -> Vec<StoryPanel> {
 }
 
 fn lesson(finding: &Finding, changes: RuleChanges, heading: &str, panels: &[StoryPanel]) -> String {
-    let (start, seed) = (finding.script.start().to_string(), Script::SEED.to_string());
+    let start = finding.script.start().to_string();
+    let seed = Script::SEED.to_string();
     let rules = if changes.is_empty() {
         "manual on".to_owned()
     } else {

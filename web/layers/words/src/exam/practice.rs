@@ -11,7 +11,8 @@ const MAX_NODES: u8 = 5;
 /// What the question asks, with the names of nodes marked.
 pub fn prompt(question: &Question) -> Phrase {
     let text = told(question.prompt());
-    let (mut pieces, mut rest) = (Vec::new(), text.as_str());
+    let mut pieces = Vec::new();
+    let mut rest = text.as_str();
     let first_name = |part: &str| {
         let nodes = NodeId::first(MAX_NODES);
         let found = nodes.filter_map(|node| Some((part.find(&node.to_string())?, node)));
@@ -50,6 +51,7 @@ pub fn spoken_log(node: NodeId, log: &[u64]) -> String {
 
 /// How many questions the student has answered correctly; `None` before the first answer.
 pub fn score(record: &Record) -> Option<String> {
-    let (right, answers) = (record.right(), record.answered());
+    let right = record.right();
+    let answers = record.answered();
     (answers > 0).then(|| phrase!(texts::quiz::Result, right, answers).text())
 }

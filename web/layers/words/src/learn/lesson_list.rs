@@ -37,7 +37,9 @@ fn lesson_list() -> String {
                 .iter()
                 .map(|it| format!("§{it}"))
                 .collect();
-            let (title, minutes, file) = (scene.title(), scene.minutes(), item.path_in_docs());
+            let title = scene.title();
+            let minutes = scene.minutes();
+            let file = item.path_in_docs();
             writeln!(
                 page,
                 "|[{title}]({file}.md)|{minutes}|{}|",

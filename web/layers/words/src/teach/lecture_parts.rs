@@ -78,7 +78,8 @@ impl Staging {
                 let mut draft = TableDraft::new(&logs.to_string(), RunStart::default().seed);
                 draft.voted = log_table::vote_topics(&draft.answered);
                 if draft.voted.is_empty() {
-                    let (line, reason) = (part.line, texts::plan::undecided().to_owned());
+                    let line = part.line;
+                    let reason = texts::plan::undecided().to_owned();
                     return Err(SceneError { line, reason });
                 }
                 let text = log_table::vote_lesson(&draft.answered, &draft.voted);

@@ -152,7 +152,8 @@ impl Session {
 
     /// The values that a key has had in a system without revisions, newest first, as far as the trace has them.
     pub fn value_history(&self, key: &str) -> Option<(NodeId, Vec<FormerValue>)> {
-        let (frame, trace) = (self.playback.frame(), self.run().trace());
+        let frame = self.playback.frame();
+        let trace = self.run().trace();
         let newest = frame.newest_catalog()?.node;
         let mut values: Vec<FormerValue> = Vec::new();
         for (id, event) in trace

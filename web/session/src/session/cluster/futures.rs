@@ -82,7 +82,8 @@ impl Session {
         let shown = self.playback.shown();
         let is_newest =
             (shown.events, shown.at) == (self.event_count(), self.end()) && !self.follows();
-        let (points, moment) = (insight.no_return.clone(), (self.branch(), shown));
+        let points = insight.no_return.clone();
+        let moment = (self.branch(), shown);
         self.futures = FuturesState::ask(question, points, self.run(), moment, is_newest)?;
         self.start_work(Work::Futures)
     }

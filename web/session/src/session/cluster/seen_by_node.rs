@@ -88,11 +88,9 @@ impl Session {
     /// Steps to the next thing that a node notices. Time passes even if there is none, since silence is what it sees then.
     pub(crate) fn step_as(&mut self, node: NodeId) -> Result<(), CommandError> {
         self.stepping.begin(&mut self.playback);
-        let (shown, branch, may_run) = (
-            self.playback.shown(),
-            self.branch(),
-            !self.follows() && !self.guidance().is_scripted(),
-        );
+        let shown = self.playback.shown();
+        let branch = self.branch();
+        let may_run = !self.follows() && !self.guidance().is_scripted();
         let timer = self.playback.frame().nodes[node.index()].election_timer;
         let limit = timer.map_or(0, |it| it.expires_at).max(shown.at) + SEARCH_LIMIT_US;
         let next = |run: &Run| {
@@ -118,7 +116,8 @@ impl Session {
 
     /// The number of events at the previous thing that the shown node has noticed.
     pub(crate) fn previous_observation(&self) -> Option<u64> {
-        let (observer, shown) = (self.observer()?, self.playback.shown());
+        let observer = self.observer()?;
+        let shown = self.playback.shown();
         let last = observer
             .observations()
             .iter()

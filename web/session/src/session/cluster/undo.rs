@@ -131,7 +131,8 @@ impl Session {
         let Some((kind, state)) = remembered.or_else(|| self.before_last_recorded()) else {
             return Ok(());
         };
-        (self.undo.undone, self.undo.other) = (self.ending(), None);
+        self.undo.undone = self.ending();
+        self.undo.other = None;
         self.undo.later.push(kind, self.checkpoint());
         self.return_to(state)
     }
@@ -277,7 +278,9 @@ impl Session {
     fn before_last_recorded(&self) -> Option<(Undoable, Checkpoint)> {
         let (kind, index) = self.last_recorded()?;
         let (first, receipt) = self.run().action(index)?;
-        let (events, step, at) = (receipt.events.start, first.step, first.at);
+        let events = receipt.events.start;
+        let step = first.step;
+        let at = first.at;
         let state = Checkpoint {
             branches: self.shortened(index, RunPosition { events, step, at }),
             shown: Position { events, at },

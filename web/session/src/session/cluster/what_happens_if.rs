@@ -34,7 +34,8 @@ impl Session {
 
     /// The question whose acts all lie behind, unless the user has acted since.
     pub(crate) fn answered_question(&self) -> Option<WhatIf> {
-        let (script, run) = (self.undo.script.as_ref()?, self.run());
+        let script = self.undo.script.as_ref()?;
+        let run = self.run();
         let acted = run.action(run.action_count().checked_sub(1)?)?.1.events.end;
         let is_last = script.branch == self.branch()
             && (script.events.start..=script.events.end.min(self.playback.frame().events))

@@ -180,7 +180,8 @@ fn start_paused(
 /// The run of a question when its first election after all crashes is won, or just before a candidate has to try again. At time 0 there is
 /// nothing to see, and with the short delays of an exam, a playing run would be over at once.
 fn run_after_first_election(timing: &Timing) -> Result<Run, Wording> {
-    let (mut run, outcome) = (timing.run_through_crashes()?, Outcome::of(timing)?);
+    let mut run = timing.run_through_crashes()?;
+    let outcome = Outcome::of(timing)?;
     let mut candidates = BTreeSet::new();
     let retry = outcome.steps.iter().find(|step| {
         step.at_us > run.now() && step.kind == StepKind::Stands && !candidates.insert(step.node)

@@ -245,7 +245,8 @@ impl Coursework {
     /// The variant of the task and its judge, if the attempt has changed since the last call.
     pub(crate) fn take_changed_attempt(&mut self, branches: &Branches) -> Option<(u64, &Judge)> {
         let task = self.task.as_mut()?;
-        let (variant, judge) = (task.variant?, &task.judge);
+        let variant = task.variant?;
+        let judge = &task.judge;
         let state = (
             branches.active(),
             branches.run().recording().actions.len(),
@@ -258,7 +259,8 @@ impl Coursework {
     /// Lets the task judge the active branch anew, because that has other actions now.
     pub(crate) fn forget_judgement(&mut self) {
         if let Some(task) = &mut self.task {
-            (task.branch, task.offered) = (None, None);
+            task.branch = None;
+            task.offered = None;
         }
     }
 

@@ -80,7 +80,8 @@ impl Session {
             self.work = Some(Work::Scene(work));
             return Ok(());
         }
-        let (source, opening) = (work.source, work.opening);
+        let source = work.source;
+        let opening = work.opening;
         let focus = work.player.focus().map(Rc::from);
         let invitations = work.player.invitations().clone();
         let (mut runs, mut played) = work.player.into_runs();

@@ -90,7 +90,8 @@ impl Lane {
     }
 
     fn new(system: SystemKind, run: &Run, scene: &PlayedScene) -> Self {
-        let (mut before, mut events_before) = (0, scene.start.events);
+        let mut before = 0;
+        let mut events_before = scene.start.events;
         // The first leader stays at the same place.
         let first = scene
             .steps
@@ -111,7 +112,8 @@ impl Lane {
                     at: action.at,
                 })
                 .find(|acted| acted.events > events_before);
-            (before, events_before) = (end.at, end.events);
+            before = end.at;
+            events_before = end.events;
             let shown = Position {
                 events: end.events,
                 at: end.at,
@@ -171,7 +173,8 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
         .collect();
     nodes.sort_by_key(|node| (Some(node.node) != first, node.node));
     for right in 1..nodes.len() {
-        let (before, node) = (&nodes[right - 1], &nodes[right]);
+        let before = &nodes[right - 1];
+        let node = &nodes[right];
         let are_up = !before.state.is_down() && !node.state.is_down();
         nodes[right].is_linked = are_up && !frame.links.get(before.node, node.node).cut;
     }

@@ -95,7 +95,8 @@ impl Caches {
 
     /// The sequence diagram of the active branch.
     pub(crate) fn chart(&self, branches: &Branches, shows_all: bool) -> Rc<Chart> {
-        let (branch, run) = (branches.active(), branches.run());
+        let branch = branches.active();
+        let run = branches.run();
         let mut cached = self.charts[usize::from(shows_all)].borrow_mut();
         cached.take_if(|recorder| !recorder.follows(branch, run.trace()));
         let recorder = cached.get_or_insert_with(|| Recorder::new(branch, run, shows_all));

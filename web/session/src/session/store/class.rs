@@ -87,7 +87,8 @@ impl Store {
         }
         let session = self.0.session.borrow();
         let scene = session.scripted()?;
-        let (step, pause) = (&scene.played.steps[scene.pause().step], scene.pause());
+        let step = &scene.played.steps[scene.pause().step];
+        let pause = scene.pause();
         let part = match &step.question {
             Some(question) if pause.answered => &question.reveal,
             _ => &step.part,

@@ -26,7 +26,8 @@ impl Store {
     pub fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
         let command = as_invited(command, &view);
-        let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
+        let before = (self.visit(&view), view.page);
+        let notice = view.notice.clone();
         let properties = Properties::of(&command);
         view.notice.take_if(|shown| properties.outdates(shown));
         let result = self
@@ -243,7 +244,9 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
 /// Leaves the run to the arrow keys, with the panel in sight.
 fn begin_stepping(view: &mut View) {
     uncover_panel(view);
-    (view.playing, view.step_kind, view.steps_through) = (false, StepKind::Change, true);
+    view.playing = false;
+    view.step_kind = StepKind::Change;
+    view.steps_through = true;
 }
 
 fn ask_why(session: &mut Session, asked: WhyCommand, view: &mut View) -> Result<(), CommandError> {
@@ -261,8 +264,8 @@ fn skip(session: &mut Session, view: &mut View) {
         view.picture_choice.see_as(None);
         session.skip_to_outcome();
         // A live cluster cannot be hurried.
-        (view.playing, view.steps_through) =
-            (session.follows() && session.playback.is_live(), true);
+        view.playing = session.follows() && session.playback.is_live();
+        view.steps_through = true;
     } else if view.throttled.actions == 0 {
         session.skip_to_outcome();
     }

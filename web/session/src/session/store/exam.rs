@@ -73,7 +73,8 @@ impl Store {
         let session = Session::open(run.recording().clone(), Some(loaded))?;
         self.keep_and_replace(session, view);
         view.picture_choice.choose(Some(picture));
-        (view.playing, view.drawer) = (false, view.drawer.and(Some(Tab::Console)));
+        view.playing = false;
+        view.drawer = view.drawer.and(Some(Tab::Console));
         Ok(())
     }
 
@@ -85,7 +86,8 @@ impl Store {
             self.start_default_run(RunStart { seed, ..start }, view)?;
             view.picture_choice.choose(Some(Picture::Logs));
         }
-        (view.screen, view.drawer) = (Screen::Run, view.drawer.and(Some(Tab::Console)));
+        view.screen = Screen::Run;
+        view.drawer = view.drawer.and(Some(Tab::Console));
         let mut session = self.0.session.borrow_mut();
         session.finish_opening()?;
         match mistake
@@ -96,7 +98,8 @@ impl Store {
             Some(change) => session.act(vec![Order::Set(Setting::Keep(change)).action()]),
             None => {
                 // A member of etcd reads its options when it starts.
-                let (verb, name) = (if is_on { "break" } else { "keep" }, mistake.name());
+                let verb = if is_on { "break" } else { "keep" };
+                let name = mistake.name();
                 let node = prompt_node(session.playback.frame());
                 session.submit(
                     node,

@@ -57,7 +57,9 @@ impl Store {
     ) -> Result<(), CommandError> {
         let series = experiment.series().swap_remove(id.series);
         let opened = series.open(id.number);
-        let (mut run, measure, end_us) = (opened.run, opened.measure, opened.end_us);
+        let mut run = opened.run;
+        let measure = opened.measure;
+        let end_us = opened.end_us;
         let start = Position {
             events: run.trace().len(),
             at: run.now(),
@@ -82,7 +84,8 @@ impl Store {
         let lesson = view.screen.shows_run().then(|| self.shelf().current);
         self.replace_session(session, None, view);
         view.picture_choice.choose(Some(Picture::Cluster));
-        (view.playing, view.drawer) = (false, None);
+        view.playing = false;
+        view.drawer = None;
         view.screen = Screen::Trial(Rc::new(WatchedTrial {
             experiment,
             id,

@@ -81,7 +81,8 @@ impl Store {
 
     /// Whether no message carries news, and no work waits for the next frame.
     fn is_idle(&self) -> bool {
-        let (view, session) = (self.view(), self.0.session.borrow());
+        let view = self.view();
+        let session = self.0.session.borrow();
         let has_work = view.busy
             || view.speed == Speed::Max
             || session.needs_time()

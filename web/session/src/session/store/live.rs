@@ -41,7 +41,8 @@ impl Store {
             }
         });
         let on_text = {
-            let (opened, open) = (Rc::clone(&opened), Rc::clone(&open));
+            let opened = Rc::clone(&opened);
+            let open = Rc::clone(&open);
             move |text: String| {
                 let known = opened.borrow().clone();
                 match known {

@@ -287,7 +287,8 @@ impl Store {
         if let Some(picture) = link::picture_of(&address).and_then(|name| Picture::parse(&name)) {
             self.send(SessionCommand::ShowPicture(picture));
         }
-        let (view, wanted) = (self.view(), link::witness_of(&address));
+        let view = self.view();
+        let wanted = link::witness_of(&address);
         let is_enlarged = link::has_whole_catalog(&address);
         if is_enlarged != view.picture_choice.has_enlarged_catalogs() {
             self.send(SessionCommand::EnlargeCatalogs(is_enlarged));

@@ -81,7 +81,8 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.go_on_from(recording, shown, view)?;
-        (view.playing, view.notice) = (true, Some(Notice::Verdict(verdict).into()));
+        view.playing = true;
+        view.notice = Some(Notice::Verdict(verdict).into());
         Ok(())
     }
 
@@ -217,7 +218,8 @@ impl Store {
         session.origin.begin_with(backup);
         self.replace_session(session, None, view);
         view.leave_presentation();
-        (view.inspection, view.drawer) = (Some(Inspection::Backup), Some(Tab::Tables));
+        view.inspection = Some(Inspection::Backup);
+        view.drawer = Some(Tab::Tables);
         self.0.served_file.replace(served_file());
         Ok(())
     }

@@ -159,7 +159,8 @@ async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, C
 fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
     let store = Store::detached(session);
     store.adjust(|view| {
-        (view.page, view.voice) = (PageView::Presenting, page.view().voice);
+        view.page = PageView::Presenting;
+        view.voice = page.view().voice;
         view.picture_choice.choose(picture);
     });
     store

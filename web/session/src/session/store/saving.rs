@@ -139,7 +139,8 @@ impl Store {
 
     /// Setup, seed and actions of the run; `None` if they are too long for a link.
     fn run_fragment(&self, session: &Session) -> Option<String> {
-        let (branch, actions) = (session.branch(), session.recording().actions.len());
+        let branch = session.branch();
+        let actions = session.recording().actions.len();
         let mut linked = self.0.linked.borrow_mut();
         let rewrites = session.undo.rewrites;
         let is_same = |link: &RunLink| {

@@ -34,7 +34,8 @@ impl Store {
     pub(super) fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
         self.save_now();
         let mut shelf = self.shelf();
-        let (key, saved_as) = (shelf.current, self.0.autosave.own_id());
+        let key = shelf.current;
+        let saved_as = self.0.autosave.own_id();
         if !self.is_guided(view) {
             shelf.own = Some(key);
             // A run that no component has shown, such as the one before a linked lecture, is not the user's.
@@ -50,7 +51,8 @@ impl Store {
                 browser::store_in_tab(OWN_RUN_KEY, &format!("{key} {prepared} {name} {link}"));
             }
         }
-        (shelf.current, shelf.covered) = (browser::random(), view.is_covered().then_some(key));
+        shelf.current = browser::random();
+        shelf.covered = view.is_covered().then_some(key);
         self.0.autosave.start_session(id);
         view.start = session.origin.start();
         view.setup = session.setup().clone().into();
@@ -71,8 +73,11 @@ impl Store {
         view.end_quiz();
         view.runs += 1;
         view.lecture.forget_run();
-        (view.screen, view.playing, view.steps_through) = (Screen::Run, true, false);
-        (view.notice, view.inspection) = (None, None);
+        view.screen = Screen::Run;
+        view.playing = true;
+        view.steps_through = false;
+        view.notice = None;
+        view.inspection = None;
         view.picture_choice.forget_lesson();
     }
 
@@ -90,7 +95,8 @@ impl Store {
         } else {
             self.keep_and_replace(session, view);
         }
-        (view.fresh_run, view.notice) = (Some(view.runs), Some(Notice::RunStarted.into()));
+        view.fresh_run = Some(view.runs);
+        view.notice = Some(Notice::RunStarted.into());
     }
 
     /// Shows a run as the user left it. Returns whether it is still there.
@@ -106,8 +112,10 @@ impl Store {
         };
         self.replace_session(run.session, run.id, view);
         self.shelf().current = run.key;
-        (view.playing, view.picture_choice) = (run.playing, run.picture_choice);
-        (view.screen, view.quiz) = (run.screen, run.quiz.or(view.quiz.take()));
+        view.playing = run.playing;
+        view.picture_choice = run.picture_choice;
+        view.screen = run.screen;
+        view.quiz = run.quiz.or(view.quiz.take());
         true
     }
 
@@ -143,15 +151,18 @@ impl Store {
     pub(super) async fn recover_own_run(&self) -> Option<()> {
         let stored = browser::stored_in_tab(OWN_RUN_KEY)?;
         let mut parts = stored.split(' ');
-        let (key, prepared) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
-        let (id, link) = (parts.next()?, parts.next()?);
+        let key = parts.next()?.parse().ok()?;
+        let prepared = parts.next()?.parse().ok()?;
+        let id = parts.next()?;
+        let link = parts.next()?;
         let mut session = match self.storage().read(id).await {
             Ok(saved) => Session::restore(&SessionToOpen::from(saved)).ok()?,
             Err(_) => open_fragment(link).ok()?.session,
         };
         session.origin.hand_over_after(prepared);
         let mut shelf = self.shelf();
-        (shelf.own, shelf.former) = (Some(key), Some(key));
+        shelf.own = Some(key);
+        shelf.former = Some(key);
         shelf.put(KeptRun {
             key,
             session,

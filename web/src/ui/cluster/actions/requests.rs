@@ -18,14 +18,16 @@ pub(crate) const OPEN_FORM: SessionCommand =
 /// Opens the client's form for a node, and perhaps for a key.
 pub(crate) fn open_form(store: &Store, node: NodeId, key: Option<&str>) {
     let mut draft = store.view().draft().clone();
-    (draft.node, draft.key) = (Some(node), key.map(str::to_owned).or(draft.key));
+    draft.node = Some(node);
+    draft.key = key.map(str::to_owned).or(draft.key);
     store.send(FormCommand::Edit(draft).into());
     store.send(OPEN_FORM);
 }
 
 /// The node that gets a request: the chosen one, the one whose view is shown, the leader, or else any that runs.
 pub(crate) fn asked(view: &View, chosen: Option<NodeId>) -> Option<Asked<'_>> {
-    let (setup, frame) = (&*view.setup, &view.frame);
+    let setup = &*view.setup;
+    let frame = &view.frame;
     let named = chosen.or(view.seen_by()).and_then(|node| frame.node(node));
     let running = frame.nodes.iter().find(|node| node.role().is_some());
     Some(Asked {
@@ -118,7 +120,8 @@ fn fresh_value(store: &Store) -> String {
 }
 
 fn proposed_write(store: &Store) -> Option<(NodeId, String)> {
-    let (view, Proposal { key, value, .. }) = (store.view(), Proposal::of(store));
+    let view = store.view();
+    let Proposal { key, value, .. } = Proposal::of(store);
     let writer = asked(&view, None)?;
     Some((writer.node.node, writer.write(&key, &value).ok()?))
 }

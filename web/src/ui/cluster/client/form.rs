@@ -190,7 +190,9 @@ fn Field(
 
 #[component]
 pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Html {
-    let (store, form, select) = (use_store(), use_node_ref(), use_node_ref());
+    let store = use_store();
+    let form = use_node_ref();
+    let select = use_node_ref();
     let draft = use_view(|view| view.draft().clone());
     let filled = use_proposal().amended(&draft);
     // Heartbeats change none of these, so they do not render the form.
@@ -210,11 +212,9 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
         )
     });
     let view = store.view();
-    let (all, trouble, nodes) = (
-        offers(&view, &filled),
-        problem(&view, &filled),
-        recipients(&view),
-    );
+    let all = offers(&view, &filled);
+    let trouble = problem(&view, &filled);
+    let nodes = recipients(&view);
     let is_requested = use_view(View::asks_for_request);
     let listening = store.clone();
     use_effect_with(form.clone(), move |element| {

@@ -109,8 +109,10 @@ fn click(store: &Store, event: &Event, target: &Element) {
 }
 
 fn press(store: &Store, event: &Event, target: &Element) {
-    let (view, pressed) = (store.view(), event.unchecked_ref::<KeyboardEvent>());
-    let (is_prompt, is_field) = (view.asks_for_request(), as_field(target).is_some());
+    let view = store.view();
+    let pressed = event.unchecked_ref::<KeyboardEvent>();
+    let is_prompt = view.asks_for_request();
+    let is_field = as_field(target).is_some();
     let is_presented = view.page == PageView::Presenting;
     let written = view.lecture.form().written();
     let place = written.iter().position(|earlier| earlier == view.draft());

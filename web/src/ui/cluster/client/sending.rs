@@ -54,7 +54,8 @@ pub(crate) fn close_form(store: &Store) {
 /// Sends what the form holds, if that is possible.
 pub(crate) fn send(store: &Store, request: Request) {
     let view = store.view();
-    let (draft, is_prompt) = (view.draft(), view.asks_for_request());
+    let draft = view.draft();
+    let is_prompt = view.asks_for_request();
     let filled = Proposal::of(store).amended(draft);
     let Some((node, line)) =
         asked(&view, draft.node).and_then(|it| Some((it.node.node, request.line(it, &filled)?)))

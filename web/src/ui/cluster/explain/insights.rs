@@ -18,7 +18,8 @@ pub(super) fn use_insights() -> [Rc<Insight>; 2] {
     // A caption has a reading time of its own, and the rule has to change with it.
     let subject = |of: &Insight| of.subject.clone().map(PtrEq);
     if !view.playing || browser::now_ms() >= until_ms || subject(&calm) != subject(&newest) {
-        (calm, until_ms) = (Rc::clone(&newest), browser::now_ms() + READING_MS);
+        calm = Rc::clone(&newest);
+        until_ms = browser::now_ms() + READING_MS;
     }
     held.replace((Rc::clone(&calm), until_ms));
     // Heartbeats change none of these, so they do not render the panel.

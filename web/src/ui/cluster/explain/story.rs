@@ -48,7 +48,8 @@ fn keyed(phrase: Phrase, topic: &Topic, names_keys: bool) -> String {
 
 #[component]
 pub(super) fn StorySoFar(props: &StoryProps) -> Html {
-    let (store, list) = (use_store(), use_node_ref());
+    let store = use_store();
+    let list = use_node_ref();
     let (system, voice, _) = use_view(|view| (view.setup.system_kind(), view.voice, view.language));
     let has_terms = use_view(View::explains_terms);
     let explained = move |text: &str| {
@@ -108,7 +109,8 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         };
     };
     let past = |line: &Line| {
-        let (store, event) = (store.clone(), line.event);
+        let store = store.clone();
+        let event = line.event;
         let is_present = stop
             .as_ref()
             .map_or(Some(line) == latest, |events| events.contains(&event.0));

@@ -150,7 +150,8 @@ struct RingProps {
 #[component]
 fn Ring(props: &RingProps) -> Html {
     let (_now, system) = use_view(|view| (view.now, view.setup.system_kind()));
-    let (ring, Explained { mark, element, .. }) = (use_node_ref(), props.explained.clone());
+    let ring = use_node_ref();
+    let Explained { mark, element, .. } = props.explained.clone();
     let moved = ring.clone();
     use_effect(move || {
         let current = element

@@ -37,7 +37,8 @@ pub(crate) struct ExplainerProps {
 
 #[component]
 pub(crate) fn Explainer(props: &ExplainerProps) -> Html {
-    let (store, render) = (use_store(), use_force_update());
+    let store = use_store();
+    let render = use_force_update();
     let state = use_memo((), |()| State {
         store,
         render,
@@ -50,7 +51,8 @@ pub(crate) fn Explainer(props: &ExplainerProps) -> Html {
         let listeners = listening.listen();
         move || drop((listeners, listening.timer.take()))
     });
-    let (asked, on_dialog) = (Rc::clone(&state), props.on_dialog.clone());
+    let asked = Rc::clone(&state);
+    let on_dialog = props.on_dialog.clone();
     use_effect_with(props.requested, move |requested| {
         match requested {
             Some(PageDialog::Tour) => asked.turn(true),
@@ -59,7 +61,8 @@ pub(crate) fn Explainer(props: &ExplainerProps) -> Html {
         }
         on_dialog.emit(None);
     });
-    let (turning, closing) = (Rc::clone(&state), Rc::clone(&state));
+    let turning = Rc::clone(&state);
+    let closing = Rc::clone(&state);
     let on_close = Callback::from(move |()| closing.close());
     let close = on_close.clone();
     let on_legend = props.on_dialog.reform(move |()| {

@@ -16,10 +16,8 @@ pub(super) fn place(
     window: Size,
 ) -> Area {
     let Size { width, height } = card;
-    let (centred_x, centred_y) = (
-        mark.middle().x - width / 2.0,
-        mark.middle().y - height / 2.0,
-    );
+    let centred_x = mark.middle().x - width / 2.0;
+    let centred_y = mark.middle().y - height / 2.0;
     let sides = [
         (centred_x, mark.y + mark.height + GAP_PX),
         (centred_x, mark.y - GAP_PX - height),
@@ -69,16 +67,14 @@ mod tests {
 
     #[test]
     fn a_card_does_not_cover_a_line_near_the_bottom() {
-        let (card, window) = (
-            Size {
-                width: 300.0,
-                height: 170.0,
-            },
-            Size {
-                width: 390.0,
-                height: 664.0,
-            },
-        );
+        let card = Size {
+            width: 300.0,
+            height: 170.0,
+        };
+        let window = Size {
+            width: 390.0,
+            height: 664.0,
+        };
         let line = Area {
             x: 150.0,
             y: 600.0,

@@ -289,7 +289,8 @@ fn paper_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame) {
 }
 
 fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {
-    let (node, machine) = (of.node, of.machine);
+    let node = of.node;
+    let machine = of.machine;
     rows.group();
     let disk = |change| [Action::Disk { node, change }];
     let default = setup.disk.sync;

@@ -96,7 +96,8 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         })
     };
     let onkeydown = {
-        let (list, close) = (list.clone(), close.clone());
+        let list = list.clone();
+        let close = close.clone();
         Callback::from(move |event: KeyboardEvent| match target {
             MenuTarget::Form(_) => on_form_key(&event, &close),
             _ => on_key(&event, &list, &close),
@@ -105,7 +106,8 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     let row = |(place, item): (usize, &MenuItem)| {
         let current = possible.iter().find(|other| other.action == item.action);
         let onclick = current.map(|MenuItem { choice, .. }| {
-            let (choose, chosen) = (choose.clone(), choice.clone());
+            let choose = choose.clone();
+            let chosen = choice.clone();
             Callback::from(move |event: MouseEvent| {
                 choose.emit(chosen.clone());
                 if matches!(
@@ -125,7 +127,8 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     };
     // A menu is placed again when its size changes, as when a form reports a problem.
     let _size = browser::use_size(&list);
-    let (placed, at) = (list.clone(), props.open.at);
+    let placed = list.clone();
+    let at = props.open.at;
     use_effect(move || place(&placed, at).unwrap_or_default());
     let form = match target {
         MenuTarget::Form(subject) => Some(html! { <Form {subject} on_done={close.clone()} /> }),

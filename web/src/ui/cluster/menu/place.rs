@@ -19,22 +19,16 @@ pub(super) fn place(list: &NodeRef, at: (f64, f64)) -> Option<()> {
             break;
         }
     }
-    let (width, height) = (
-        f64::from(menu.offset_width()),
-        f64::from(menu.offset_height()),
-    );
-    let (last_x, last_y) = (
-        f64::from(room.client_width()) - width,
-        f64::from(room.client_height()) - height,
-    );
+    let width = f64::from(menu.offset_width());
+    let height = f64::from(menu.offset_height());
+    let last_x = f64::from(room.client_width()) - width;
+    let last_y = f64::from(room.client_height()) - height;
     // Beside a vote, the whole view is scaled.
     let origin = room.get_bounding_client_rect();
     let scale = origin.width() / f64::from(room.client_width().max(1));
     let area = picture.get_bounding_client_rect();
-    let (x, y) = (
-        (area.left() - origin.left()) / scale + at.0,
-        (area.top() - origin.top()) / scale + at.1,
-    );
+    let x = (area.left() - origin.left()) / scale + at.0;
+    let y = (area.top() - origin.top()) / scale + at.1;
     set_style(list, "left", &format!("{:.0}px", x.min(last_x).max(0.0)));
     set_style(list, "top", &format!("{:.0}px", y.min(last_y).max(0.0)));
     Some(())

@@ -46,14 +46,17 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
         return html! {};
     };
     let change = {
-        let (typed, problem) = (typed.setter(), problem.setter());
+        let typed = typed.setter();
+        let problem = problem.setter();
         Callback::from(move |request: Option<HandMade>| {
             typed.set(request);
             problem.set(None);
         })
     };
     let finish = {
-        let (store, problem, to) = (store.clone(), problem.setter(), request.to);
+        let store = store.clone();
+        let problem = problem.setter();
+        let to = request.to;
         Callback::from(move |line: Result<String, Problem>| {
             match line.and_then(|line| checked(&store, line)) {
                 Ok(line) => close(&store, SessionCommand::ExplainLine(to, line)),
@@ -147,7 +150,8 @@ fn input(
         request.fields[place].1 = event.target_dyn_into::<HtmlInputElement>()?.value();
         Some(request)
     });
-    let (is_list, is_wrong) = (HandMade::is_list(name), blamed == Some(name));
+    let is_list = HandMade::is_list(name);
+    let is_wrong = blamed == Some(name);
     html! {
         <label key={name} class={classes!(is_list.then_some("wide"))}>
             <span>{ if is_list { paper::entries() } else { name } }</span>

@@ -82,10 +82,8 @@ fn chart(chart: &Operations, width: f64, is_modified: bool) -> Html {
     });
     let rows = chart.operations.iter().zip(0_u32..).map(|(operation, row)| {
         let ended = operation.end.as_ref().filter(|ended| ended.when.at <= end);
-        let (left, right) = (
-            x(operation.start.at),
-            x(ended.map_or(end, |ended| ended.when.at)),
-        );
+        let left = x(operation.start.at);
+        let right = x(ended.map_or(end, |ended| ended.when.at));
         let y = MARKS_PX + ROW_PX * f64::from(row);
         html! {
             <g key={row} class="operation" transform={format!("translate({left:.1} {y:.1})")}>

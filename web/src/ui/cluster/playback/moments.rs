@@ -42,7 +42,8 @@ pub(super) fn moments(
         };
         (x, class)
     });
-    let (pitch, mut free_from) = (2.0 * radius + 3.0, 0.0);
+    let pitch = 2.0 * radius + 3.0;
+    let mut free_from = 0.0;
     let moments = all.enumerate().map(|(index, (exact_x, class))| {
         // Moments of the same instant stand side by side, and each leaves room for those after it.
         let later = (scene.played.steps.len() - 1 - index) as f64;

@@ -20,13 +20,16 @@ pub(super) struct NoReturnProps {
 
 #[component]
 pub(super) fn NoReturnMarks(props: &NoReturnProps) -> Html {
-    let (store, pressed) = (use_store(), use_state_eq(|| None::<NoReturn>));
+    let store = use_store();
+    let pressed = use_state_eq(|| None::<NoReturn>);
     let (stopped_at, _) =
         use_view(|view| ((!view.playing).then_some(view.frame.events), view.language));
     let explained = pressed.filter(|point| Some(point.events) == stopped_at);
     let mark = |&(point, _, ref place): &(NoReturn, f64, NodeRef)| {
         let is_open = explained == Some(point);
-        let (store, on_press, on_leave) = (store.clone(), pressed.setter(), pressed.setter());
+        let store = store.clone();
+        let on_press = pressed.setter();
+        let on_leave = pressed.setter();
         let onclick = move |_| {
             on_press.set((!is_open).then_some(point));
             store.send(SessionCommand::GoTo(point.events));

@@ -109,7 +109,8 @@ fn draw(
     // The client's box in the view shows an open request.
     let has_room = until.is_some() && text_x + texts::width(&text) as f64 * LETTER_PX < next_x;
     let width = until.map_or(3.0, |until| (until - from).max(3.0));
-    let (clicked, event) = (store.clone(), request.event);
+    let clicked = store.clone();
+    let event = request.event;
     let onclick = Callback::from(move |_: MouseEvent| {
         clicked.send(SessionCommand::GoTo(event.0 + 1));
         clicked.send(SessionCommand::Inspect(Inspection::Request(event)));

@@ -31,10 +31,8 @@ pub(super) struct Naming {
 impl Naming {
     /// The fullest name of a phase that has room. `has_leader` is whether its term has one at any time.
     fn name(self, (term, phase): (u64, Phase), has_leader: bool, width: f64) -> Option<String> {
-        let (long, short) = (
-            words::views::term(self.voice, self.system, term),
-            words::views::short_term_in(self.system, term).unwrap_or_default(),
-        );
+        let long = words::views::term(self.voice, self.system, term);
+        let short = words::views::short_term_in(self.system, term).unwrap_or_default();
         let both = |term: &str, leader: &str| phrase!(texts::playback::TermOf, term, leader).text();
         let none = if self.system == SystemKind::Redis {
             texts::playback::no_primary()

@@ -108,7 +108,8 @@ pub(super) fn Timeline() -> Html {
         (!view.playing || view.frame.workload.clients == 0)
             .then(|| view.throttled.insight.no_return.clone())
     });
-    let (mut points, mut has_label) = (Vec::<(NoReturn, f64)>::new(), false);
+    let mut points = Vec::<(NoReturn, f64)>::new();
+    let mut has_label = false;
     for point in near.into_iter().flatten() {
         let left = x(point.at).round() + SIDE_PX;
         if (start..=start + scale.window).contains(&point.at)
@@ -231,7 +232,8 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
     let store = use_store();
     let press = use_mut_ref(|| None::<Press>);
     let time_at = {
-        let (store, place) = (store.clone(), place.clone());
+        let store = store.clone();
+        let place = place.clone();
         move |event: &PointerEvent| {
             let left = place.cast::<Element>()?.get_bounding_client_rect().left();
             let from_start = scale.time(f64::from(event.client_x()) - left - SIDE_PX);
@@ -240,7 +242,8 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
         }
     };
     let seek = {
-        let (store, time_at) = (store.clone(), time_at.clone());
+        let store = store.clone();
+        let time_at = time_at.clone();
         move |event: &PointerEvent| {
             if let Some(at) = time_at(event) {
                 store.send(SessionCommand::Seek(at));

@@ -204,7 +204,8 @@ fn lane(node: usize, spans: &[TimelineSpan], y: f64, scale: &Scale<'_>) -> Html 
     let ends = spans.iter().skip(1).map(|span| span.since).chain([end]);
     let start = scale.parts.first().map_or(0, |(from, _)| *from);
     let bars = spans.iter().zip(ends).filter(|(_, until)| *until > start).map(|(span, until)| {
-        let (from, to) = (scale.x(span.since.max(start)), scale.x(until));
+        let from = scale.x(span.since.max(start));
+        let to = scale.x(until);
         let class = match span.state {
             NodeState::Up(role) => role.name(),
             NodeState::Paused(_) => "paused",
@@ -232,13 +233,16 @@ fn message(drawn: &ChartMessage, lane_y: impl Fn(usize) -> f64, scale: &Scale<'_
         };
         lane_y(node.index()) + side
     };
-    let (x1, x2) = (scale.x(drawn.sent_at), scale.x(drawn.ended_at));
-    let (y1, y2) = (edge(drawn.from, drawn.to), edge(drawn.to, drawn.from));
+    let x1 = scale.x(drawn.sent_at);
+    let x2 = scale.x(drawn.ended_at);
+    let y1 = edge(drawn.from, drawn.to);
+    let y2 = edge(drawn.to, drawn.from);
     // A lost message ends on its way.
     let reach = if drawn.is_lost { 0.6 } else { 1.0 };
     let class = drawn.kind.as_ref().map(|_| "strong");
     let text = drawn.kind.as_ref().map(|kind| {
-        let (x, y) = ((x1 + x2) / 2.0 + 5.0, (y1 + y2) / 2.0);
+        let x = (x1 + x2) / 2.0 + 5.0;
+        let y = (y1 + y2) / 2.0;
         html! { <text x={px(x)} y={px(y)} dy="0.35em">{ kind }</text> }
     });
     html! {

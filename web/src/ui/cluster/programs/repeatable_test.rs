@@ -51,7 +51,8 @@ pub(crate) fn Repeat() -> Html {
         });
     });
     let save = {
-        let (repetition, store) = (repetition.clone(), store.clone());
+        let repetition = repetition.clone();
+        let store = store.clone();
         Callback::from(move |_: MouseEvent| {
             let save =
                 |test: String| browser::download(FILE_NAME, "text/markdown", test.as_bytes());

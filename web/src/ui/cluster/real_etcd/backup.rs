@@ -35,7 +35,8 @@ pub(crate) fn BackupView(props: &BackupViewProps) -> Html {
         .map_or(1, |first| first.usage.bytes.max(1));
     let group = |Group { prefix, usage }: &Group| {
         let is_chosen = folder.as_ref() == Some(prefix);
-        let (set, next) = (folder.setter(), (!is_chosen).then(|| prefix.clone()));
+        let set = folder.setter();
+        let next = (!is_chosen).then(|| prefix.clone());
         let width = format!("{:.1}%", usage.bytes as f64 * 100.0 / largest as f64);
         html! {
             <li key={prefix.clone()}>

@@ -30,7 +30,8 @@ struct Choice {
 
 impl Choice {
     fn of(view: &View) -> Self {
-        let (shown, throttled) = (view.shown_change(), &view.throttled);
+        let shown = view.shown_change();
+        let throttled = &view.throttled;
         let is_marked = |one: &Mistake| shown.map_or_else(|| view.makes(*one), |own| own == *one);
         Self {
             system: shown.map_or(view.setup.system_kind(), Mistake::system),

@@ -101,7 +101,8 @@ pub(crate) fn has_rule_line(view: &View) -> bool {
 /// The line with the deciding rule. It keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.
 #[component]
 pub(crate) fn RuleLine() -> Html {
-    let (store, line) = (use_store(), use_node_ref());
+    let store = use_store();
+    let line = use_node_ref();
     let inputs = use_view(|view| {
         let has_room = has_rule_line(view) && !is_question_open(view);
         let step = present_step(view).filter(|_| has_room).cloned().map(PtrEq);

@@ -87,7 +87,8 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
     let Some(check) = reasoning.deciding.and_then(|rule| reasoning.check(rule)) else {
         return html! { <p class="rules-empty">{ reasoning.sentence.text() }</p> };
     };
-    let (deciding, is_kept) = (check.rule, reasoning.changed.is_empty());
+    let deciding = check.rule;
+    let is_kept = reasoning.changed.is_empty();
     let others = in_order(reasoning, deciding.group(), system)
         .into_iter()
         .filter(|rule| is_kept && *rule != deciding);

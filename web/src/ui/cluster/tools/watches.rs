@@ -235,7 +235,8 @@ fn leased_key(key: &[u8]) -> Html {
 
 /// The watched keys.
 fn range(create: &WatchCreateRequest) -> String {
-    let (key, end) = (&create.key, &create.range_end);
+    let key = &create.key;
+    let end = &create.range_end;
     let name = |bytes: &[u8]| key_label(bytes, MAX_KEY_CHARS);
     match &end[..] {
         b"" => name(key),

@@ -46,7 +46,8 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             .map(|own| own.node)
             .filter(|_| view.seen_by().is_none())
     });
-    let (told, store) = (use_view(current_caption), use_store());
+    let told = use_view(current_caption);
+    let store = use_store();
     let heading = use_view(heading);
     let point = use_view(|view| {
         let lesson = view.throttled.lesson.as_ref();
@@ -66,8 +67,11 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             )
         })
     });
-    let (room, line) = (use_node_ref(), use_node_ref());
-    let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
+    let room = use_node_ref();
+    let line = use_node_ref();
+    let around = room.clone();
+    let fitted = line.clone();
+    let size = use_size(&room);
     // Where the panel's introduction is out of sight, a short one takes the place of a visitor's first caption.
     let is_introduced = use_view(is_first_screen) && size.width > 0.0 && is_single_column();
     let readable = use_readable(slowest.flatten().or(point).or(told));

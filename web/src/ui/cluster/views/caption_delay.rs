@@ -19,7 +19,8 @@ pub(super) fn use_readable(newest: Option<Phrase>) -> Option<Phrase> {
     let seen_by = use_view(View::seen_by);
     let has_switched = use_mut_ref(|| seen_by).replace(seen_by) != seen_by;
     if !is_paced || has_switched {
-        (shown, until_ms) = (newest, 0.0);
+        shown = newest;
+        until_ms = 0.0;
     } else if shown != newest && browser::now_ms() >= until_ms {
         until_ms = browser::now_ms() + newest.as_ref().map_or(0.0, |text| reading_ms(text, speed));
         shown = newest;

@@ -125,9 +125,12 @@ pub(super) fn result(read: &ReadResult) -> String {
 
 /// The value of a stale read, as a label above its node, because it is too important for a mere mark.
 fn stale_label(of: usize, read: &ReadResult, node: Point, props: &ClientMarksProps) -> Html {
-    let (text, font) = (result(read), props.font);
-    let (width, height) = ((bold_em(&text) + 0.8) * font, font * 1.3);
-    let (x, y) = (node.x - props.radius, node.y - props.radius * 0.6 - height);
+    let text = result(read);
+    let font = props.font;
+    let width = (bold_em(&text) + 0.8) * font;
+    let height = font * 1.3;
+    let x = node.x - props.radius;
+    let y = node.y - props.radius * 0.6 - height;
     html! {
         <g key={of} class="client read old" data-testid="client" data-node={(of + 1).to_string()}>
             <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="5" />
@@ -137,7 +140,8 @@ fn stale_label(of: usize, read: &ReadResult, node: Point, props: &ClientMarksPro
 }
 
 fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
-    let (of_user, workload) = (status(view, node, false), status(view, node, true));
+    let of_user = status(view, node, false);
+    let workload = status(view, node, true);
     // Kubernetes reads and watches all the time. Only waiting and failing are worth showing.
     let is_news = |status: &ClientStatus| {
         matches!(

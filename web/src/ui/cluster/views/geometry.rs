@@ -81,7 +81,8 @@ fn corners(count: u32, radius: f64, turned: f64) -> String {
     let corner = |place: u32| {
         let angle = turned + TAU * f64::from(place) / f64::from(count);
         let (sin, cos) = angle.sin_cos();
-        let (x, y) = (radius * sin, -radius * cos);
+        let x = radius * sin;
+        let y = -radius * cos;
         format!("{},{}", px(x), px(y))
     };
     (0..count).map(corner).collect::<Vec<_>>().join(" ")

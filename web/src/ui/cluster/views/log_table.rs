@@ -56,7 +56,8 @@ pub(super) fn framed(content: Html, drawn: Size, size: Option<Size>, label: &str
             let scale = (size.width / (width + 16.0))
                 .min(size.height / (height + 8.0))
                 .min(MAX_SCALE);
-            let (across, down) = (size.width / scale, size.height / scale);
+            let across = size.width / scale;
+            let down = size.height / scale;
             let frame = [(width - across) / 2.0, (height - down) / 2.0, across, down];
             ([px(size.width), px(size.height)], frame)
         }
@@ -73,10 +74,8 @@ pub(super) fn framed(content: Html, drawn: Size, size: Option<Size>, label: &str
 }
 
 fn draw_ballot((term, vote): (u64, Option<NodeId>)) -> Html {
-    let (x, voted) = (
-        px(LEFT + BALLOT_WIDTH / 2.0),
-        vote.map_or("null".to_owned(), |node| node.to_string()),
-    );
+    let x = px(LEFT + BALLOT_WIDTH / 2.0);
+    let voted = vote.map_or("null".to_owned(), |node| node.to_string());
     html! {
         <g font-size="19">
             <text x={x.clone()} y="-4">{ format!("currentTerm {term}") }</text>
@@ -96,7 +95,8 @@ pub(super) struct Grid {
 impl Grid {
     /// The grid of a figure, with at least so many columns.
     pub(super) fn of(figure: &Figure, columns: usize) -> Self {
-        let (mut right, mut edges) = (LEFT, vec![LEFT]);
+        let mut right = LEFT;
+        let mut edges = vec![LEFT];
         let shown = figure.shown_indexes(columns);
         for &index in &shown {
             let labels = figure

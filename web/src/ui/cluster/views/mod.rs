@@ -106,7 +106,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         use_callback((), move |open: OpenMenu, ()| set.set(Some(open)))
     };
     let change_menu = {
-        let (set, now) = (menu.setter(), *menu);
+        let set = menu.setter();
+        let now = *menu;
         Callback::from(move |target: Option<MenuTarget>| {
             set.set(
                 now.zip(target)
@@ -137,7 +138,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let has_answer = use_view(|view| view.why.answer().is_some());
     let (on_history, key_history) = use_history();
     let asking = catalog_controls::use_asking(on_history);
-    let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
+    let voted = use_view(Voted::of);
+    let chart = use_view(View::lesson_chart);
     let named = lesson_focus::use_named();
     // The other views show terms, so they wait until a lesson has explained those.
     let is_plain = (named.hides_logs || named.hides_terms) && shown == Picture::Cluster;

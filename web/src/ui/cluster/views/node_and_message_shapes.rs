@@ -45,7 +45,8 @@ pub(crate) fn node_shape(state: DisplayState, r: f64) -> Html {
 }
 
 fn body_square(name: &'static str, r: f64) -> Html {
-    let (from, whole) = (px(-0.92 * r), px(1.84 * r));
+    let from = px(-0.92 * r);
+    let whole = px(1.84 * r);
     html! {
         <rect class={classes!("body", name)} x={from.clone()} y={from} width={whole.clone()}
             height={whole} rx="5" />
@@ -151,7 +152,8 @@ fn polygon(points: String) -> Html {
 }
 
 fn square(half: f64) -> Html {
-    let (from, whole) = (px(-half), px(2.0 * half));
+    let from = px(-half);
+    let whole = px(2.0 * half);
     html! { <rect class="mark" x={from.clone()} y={from} width={whole.clone()} height={whole} rx="2" /> }
 }
 

@@ -28,7 +28,8 @@ impl NodeControls {
         at: (f64, f64),
         open_menu: &Callback<OpenMenu>,
     ) -> Self {
-        let (store, asking) = (store.clone(), store.clone());
+        let asking = store.clone();
+        let store = store.clone();
         let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
         let onclick = toggle.reform(|_: MouseEvent| ());
         let menu = OpenMenu::new(MenuTarget::Node(id), at);

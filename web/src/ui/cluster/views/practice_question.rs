@@ -43,7 +43,8 @@ pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
     let mut bottom = TOP;
     let mut rows = Vec::new();
     for (row, shown) in figure.rows.iter().zip(question.rows()) {
-        let (middle, lines) = (bottom + PITCH / 2.0, fact_lines(shown, width - LEFT));
+        let middle = bottom + PITCH / 2.0;
+        let lines = fact_lines(shown, width - LEFT);
         let gap = if lines.is_empty() { 0.0 } else { GAP };
         bottom += PITCH + FACT_LINE * lines.len() as f64 + gap;
         rows.push(html! {
@@ -54,7 +55,8 @@ pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
         });
     }
     let card = question.message().map(|message| {
-        let (top, lines) = (bottom, message.fields().len().div_ceil(fields_in_line(message)));
+        let top = bottom;
+        let lines = message.fields().len().div_ceil(fields_in_line(message));
         let height = TITLE_HEIGHT + FIELD_HEIGHT * lines as f64 + GAP / 2.0;
         bottom += height;
         html! { <g transform={format!("translate(2 {top})")}>{ draw_card(message, width - 4.0, height) }</g> }
@@ -78,7 +80,8 @@ fn fields_in_line(message: &Message) -> usize {
 
 fn draw_card(message: &Message, width: f64, height: f64) -> Html {
     let in_line = fields_in_line(message);
-    let (left, pitch) = (2.0 * GAP, (width - 4.0 * GAP) / in_line as f64);
+    let left = 2.0 * GAP;
+    let pitch = (width - 4.0 * GAP) / in_line as f64;
     let field = |(place, field): (usize, &Field)| {
         let x = px(left + pitch * (place % in_line) as f64);
         let y = TITLE_HEIGHT + FIELD_HEIGHT * (place / in_line) as f64;

@@ -43,7 +43,8 @@ pub(crate) fn FirstQuestions() -> Html {
 pub(crate) fn AllQuestions() -> Html {
     let store = use_store();
     let (asked, is_empty, back) = use_view(|view| {
-        let (futures, system) = (&view.throttled.futures, view.setup.system_kind());
+        let futures = &view.throttled.futures;
+        let system = view.setup.system_kind();
         (
             view.throttled
                 .running_question

@@ -29,7 +29,8 @@ enum Attempt {
 /// form cancels a search.
 #[component]
 pub(crate) fn ExplorePage() -> Html {
-    let (store, list) = (use_store(), use_node_ref());
+    let store = use_store();
+    let list = use_node_ref();
     // The selected query may be an equal copy, whereas an attempt belongs to the very one in the store.
     let _renders_after_edits = use_view(View::query);
     let query = &store.view().query();
@@ -46,12 +47,15 @@ pub(crate) fn ExplorePage() -> Html {
     });
     let is_running = matches!(attempt, Some(Attempt::Running));
 
-    let (current, setter) = (store.clone(), latest.setter());
+    let current = store.clone();
+    let setter = latest.setter();
     let set_attempt = Callback::from(move |next: Option<Attempt>| {
         setter.set(next.map(|made| (current.view().query(), made)));
         browser::scroll_to_named_once_drawn("explore-answer");
     });
-    let (unfolded, reader, keeper) = (list.clone(), store.clone(), store.clone());
+    let unfolded = list.clone();
+    let reader = store.clone();
+    let keeper = store.clone();
     let onsubmit = set_attempt.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let _never_fails = unfolded

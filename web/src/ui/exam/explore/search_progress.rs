@@ -35,10 +35,12 @@ pub(super) struct RunningProps {
 #[component]
 pub(super) fn Running(props: &RunningProps) -> Html {
     let progress = use_state(String::new);
-    let (on_end, shown) = (props.on_end.clone(), progress.setter());
+    let on_end = props.on_end.clone();
+    let shown = progress.setter();
     use_effect_with(props.question.clone(), move |asked| {
         let cancel = Rc::new(Cell::new(false));
-        let (question, is_cancelled) = (asked.clone(), Rc::clone(&cancel));
+        let question = asked.clone();
+        let is_cancelled = Rc::clone(&cancel);
         spawn_local(async move {
             if let Some(result) = search(question, &is_cancelled, &shown).await.transpose() {
                 on_end.emit(result);
@@ -76,10 +78,8 @@ async fn search(
         if end_ms - shown_at_ms >= PROGRESS_MS {
             shown_at_ms = end_ms;
             let progress = search.progress();
-            let (states, waiting) = (
-                numbers::grouped(progress.states),
-                numbers::grouped(progress.waiting),
-            );
+            let states = numbers::grouped(progress.states);
+            let waiting = numbers::grouped(progress.waiting);
             shown.set(phrase!(explore::Progress, states, waiting).text());
         }
         browser::sleep(0).await;

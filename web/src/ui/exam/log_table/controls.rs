@@ -47,13 +47,15 @@ pub(super) fn sources(store: &Store) -> Html {
 
 #[component]
 pub(super) fn Actions(props: &DraftProps) -> Html {
-    let (store, draft) = (use_store(), &props.draft);
+    let store = use_store();
+    let draft = &props.draft;
     let obstacle = use_memo(Rc::clone(&draft.answered), |answered| {
         answered.table.to_start().err()
     });
     let variants = draft.variants;
     let toggle = |setting| store.on(move |()| TableCommand::Vary(setting));
-    let (is_single, is_manual) = (variants.max_entries() == Some(1), !variants.timers());
+    let is_single = variants.max_entries() == Some(1);
+    let is_manual = !variants.timers();
     let timers = toggle(Setting::Timers(is_manual));
     let toggle_manual = toggle(Setting::Sending(is_manual)).reform(move |()| timers.emit(()));
     // Whether a cluster can start would give the first answer away.

@@ -121,10 +121,8 @@ impl Cursor {
             let moved = NodeId::new(number).and_then(|node| Self { node, ..self }.within(table));
             moved.unwrap_or(self)
         };
-        let (end, left) = (
-            self.log(table).len() + 1,
-            self.at(self.place.saturating_sub(1)),
-        );
+        let end = self.log(table).len() + 1;
+        let left = self.at(self.place.saturating_sub(1));
         let deletion = |cursor: Self| cursor.cell(table).map(|_| cursor.delete(table));
         Some(match key {
             "ArrowLeft" => (left, None),

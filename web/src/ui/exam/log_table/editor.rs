@@ -35,7 +35,8 @@ pub(crate) fn TableWithAnswers(props: &DraftProps) -> Html {
 
 #[component]
 pub(crate) fn TableEditor(props: &DraftProps) -> Html {
-    let (store, draft) = (use_store(), &props.draft);
+    let store = use_store();
+    let draft = &props.draft;
     let chosen = use_state_eq(|| None::<Cursor>);
     let cursor = chosen.and_then(|cursor| cursor.within(draft.table()));
     let on_cursor = use_callback(chosen.setter(), |moved, set| set.set(moved));
@@ -68,7 +69,8 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
 /// The storyboard of the question in focus.
 #[component]
 fn ExampleCard(props: &DraftProps) -> Html {
-    let (store, draft) = (use_store(), &props.draft);
+    let store = use_store();
+    let draft = &props.draft;
     let Some((asked, example)) = draft.example() else {
         return html! {};
     };

@@ -61,7 +61,8 @@ struct Measures {
 
 impl Measures {
     fn of(figure: &Figure, room: Size, scrolls_page: bool) -> Self {
-        let (columns, rows) = (shown_indexes(figure).count(), figure.rows.len() as f64);
+        let columns = shown_indexes(figure).count();
+        let rows = figure.rows.len() as f64;
         // The badge takes a little more than a column.
         let across = |free: f64| free / (columns as f64 + 1.3);
         let has_verdicts_beside = across(room.width - VERDICT_PX) >= MIN_TOUCHED_PX;
@@ -107,7 +108,8 @@ fn shown_indexes(figure: &Figure) -> impl Iterator<Item = u64> {
 
 #[component]
 pub(super) fn Grid(props: &GridProps) -> Html {
-    let (store, room) = (use_store(), use_node_ref());
+    let store = use_store();
+    let room = use_node_ref();
     let figure = &props.figure;
     let measures = Measures::of(figure, use_size(&room), browser::is_single_column());
     use_effect_with((measures, room.clone()), |(measures, room)| {
@@ -119,7 +121,8 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     });
     // The button that has the focus can disappear with the next rendering, and the next one may not exist yet.
     let follows = use_mut_ref(|| false);
-    let (wanted, cursor) = (Rc::clone(&follows), props.cursor);
+    let wanted = Rc::clone(&follows);
+    let cursor = props.cursor;
     use_effect(move || {
         if let Some(cursor) = cursor.filter(|_| wanted.take()) {
             browser::focus_named(&cursor.test_id());
@@ -155,8 +158,8 @@ fn on_key(
     on_move: Callback<Option<Cursor>>,
 ) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
-        let (Some(draft), Some(cursor), key) = (store.view().edited_table(), cursor, event.key())
-        else {
+        let key = event.key();
+        let (Some(draft), Some(cursor)) = (store.view().edited_table(), cursor) else {
             return;
         };
         let has_modifier = event.ctrl_key() || event.meta_key();
@@ -188,13 +191,16 @@ fn question(draft: &TableDraft, cursor: Cursor) -> Option<TableCommand> {
 }
 
 fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
-    let (draft, node) = (&props.draft, row.node);
+    let draft = &props.draft;
+    let node = row.node;
     let button = |place: usize, class: Classes, label: String, content: Html| {
         let here = Cursor { node, place };
         let is_stop = props
             .cursor
             .map_or(node.index() == 0 && place == 0, |cursor| cursor == here);
-        let (store, draft, on_cursor) = (store.clone(), Rc::clone(draft), props.on_cursor.clone());
+        let store = store.clone();
+        let draft = Rc::clone(draft);
+        let on_cursor = props.on_cursor.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             // Safari does not focus a button that is clicked.
             browser::focus_named(&here.test_id());
@@ -254,7 +260,8 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
 
 /// The cells of a snapshot, which form one block. They show the terms that the table states.
 fn compacted(draft: &TableDraft, row: &FigureRow, figure: &Figure) -> Vec<Html> {
-    let (table, last) = (draft.table(), row.snapshot.map_or(0, |(index, _)| index));
+    let table = draft.table();
+    let last = row.snapshot.map_or(0, |(index, _)| index);
     let slot = |index| {
         let cell = Cell {
             node: row.node,

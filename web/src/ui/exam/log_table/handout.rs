@@ -36,7 +36,8 @@ pub(super) fn PrintButton(props: &DraftProps) -> Html {
 
 fn sheet(draft: &TableDraft) -> Html {
     let answered = &draft.answered;
-    let (figure, text) = (marked_figure(draft), draft.table().to_string());
+    let figure = marked_figure(draft);
+    let text = draft.table().to_string();
     let card = |card: &Card| {
         html! {
             <section class={classes!((!draft.shows(card.topic)).then_some("open"))}>

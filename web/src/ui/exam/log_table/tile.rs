@@ -19,7 +19,8 @@ use super::field::{DraftProps, field, remarks};
 
 #[component]
 pub(crate) fn TableTile(props: &DraftProps) -> Html {
-    let (store, draft) = (use_store(), &props.draft);
+    let store = use_store();
+    let draft = &props.draft;
     use_effect_with((), |()| {
         let listener = EventListener::new(&document(), "keydown", type_in_field);
         move || drop(listener)

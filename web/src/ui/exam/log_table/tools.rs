@@ -46,7 +46,9 @@ impl Tools<'_> {
         &self,
         change: impl Fn(&Table, Cursor, T) -> Edited + 'static,
     ) -> Callback<T> {
-        let (store, table, cursor) = (self.store, self.table.clone(), self.cursor);
+        let store = self.store;
+        let table = self.table.clone();
+        let cursor = self.cursor;
         store.on(move |input| TableCommand::Edit(change(&table, cursor, input)))
     }
 
@@ -116,7 +118,8 @@ impl Tools<'_> {
 
     /// The settings that few questions need, which stay folded.
     fn more(&self, row: &Row) -> Html {
-        let (table, node) = (self.table, self.cursor.node);
+        let table = self.table;
+        let node = self.cursor.node;
         let is_member =
             |among: &Table, other| among.members().is_none_or(|all| all.contains(&other));
         let toggle_member = self.edit(move |before, _, ()| {
@@ -156,7 +159,8 @@ impl Tools<'_> {
     }
 
     fn of_node(&self, row: &Row) -> Html {
-        let (table, node) = (self.table, self.cursor.node);
+        let table = self.table;
+        let node = self.cursor.node;
         let next_index = |peer: NodeId| {
             let set = self.edit_row(row, move |row, index| row.with_next_index(peer, index));
             let label = format!("nextIndex[{peer}]");

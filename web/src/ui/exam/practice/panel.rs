@@ -14,7 +14,8 @@ use super::question::ExerciseProps;
 
 #[component]
 pub(super) fn PracticePanel(props: &ExerciseProps) -> Html {
-    let (store, kind) = (use_store(), props.exercise.chosen_kind());
+    let store = use_store();
+    let kind = props.exercise.chosen_kind();
     let progress = use_view(|view| Rc::clone(&view.progress));
     let ask_class = store.on_click(PracticeCommand::Play(LessonForm::AskFirst));
     let kinds = Kind::ALL.iter().copied().map(Some);

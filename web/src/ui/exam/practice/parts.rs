@@ -173,10 +173,8 @@ impl Controls<'_> {
         };
         let append = |term: u64| {
             let class = classes!("slot", "uncommitted", format!("term-{}", term % 8));
-            let (label, face) = (
-                practice::append(term).text(),
-                html! { <i>{ format!("+{term}") }</i> },
-            );
+            let label = practice::append(term).text();
+            let face = html! { <i>{ format!("+{term}") }</i> };
             button(term.to_string(), Some(label), class, face, appended(term))
         };
         html! {

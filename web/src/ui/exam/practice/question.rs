@@ -22,7 +22,9 @@ pub(super) struct ExerciseProps {
 
 #[component]
 pub(super) fn QuestionCard(props: &ExerciseProps) -> Html {
-    let (store, exercise, card) = (use_store(), &props.exercise, use_lost_focus());
+    let store = use_store();
+    let exercise = &props.exercise;
+    let card = use_lost_focus();
     let question = &exercise.question;
     let enter = store.on(|(part, value)| PracticeCommand::Enter(part, value));
     html! {

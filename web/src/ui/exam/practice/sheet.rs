@@ -71,7 +71,8 @@ where
     T: std::str::FromStr + PartialOrd + ToString,
 {
     let number = typed.trim().parse().ok().filter(|it| range.contains(it));
-    let (least, most) = (range.start().to_string(), range.end().to_string());
+    let least = range.start().to_string();
+    let most = range.end().to_string();
     number.ok_or_else(|| phrase!(practice::NotInRange, field, least, most).text())
 }
 
@@ -85,7 +86,8 @@ impl Order {
         let Self {
             sheet, variants, ..
         } = self;
-        let (seed, questions) = (sheet.seed(), sheet.questions());
+        let seed = sheet.seed();
+        let questions = sheet.questions();
         let mut line = format!(
             "glassraft practice --seed {seed} --questions {questions} --variants {variants}"
         );
@@ -109,7 +111,8 @@ pub(crate) fn SheetMaker() -> Html {
     // The order that is being printed, and how often the button has been pressed.
     let printed = use_state_eq(|| None::<(Order, u32)>);
     let change = |apply: Edit| {
-        let (form, printed) = (form.clone(), printed.setter());
+        let form = form.clone();
+        let printed = printed.setter();
         Callback::from(move |event: InputEvent| {
             let mut changed = (*form).clone();
             apply(
@@ -147,7 +150,8 @@ pub(crate) fn SheetMaker() -> Html {
         Ok(_) => String::new(),
     };
     let pressed = printed.as_ref().map_or(0, |(_, times)| times + 1);
-    let (set_printed, wanted) = (printed.setter(), order.clone().ok());
+    let set_printed = printed.setter();
+    let wanted = order.clone().ok();
     let onclick = Callback::from(move |_: MouseEvent| {
         set_printed.set(wanted.clone().map(|it| (it, pressed)));
     });
@@ -186,9 +190,11 @@ fn Printer(props: &PrinterProps) -> Html {
     let PrinterProps { order, times } = props;
     let current = use_state_eq(|| 1);
     let finished = use_state_eq(|| None::<PtrEq<Vec<Variant>>>);
-    let (set_current, set_finished) = (current.setter(), finished.setter());
+    let set_current = current.setter();
+    let set_finished = finished.setter();
     use_effect_with(order.clone(), move |wanted| {
-        let (wanted, is_dropped) = (wanted.clone(), Rc::new(Cell::new(false)));
+        let wanted = wanted.clone();
+        let is_dropped = Rc::new(Cell::new(false));
         let stops = Rc::clone(&is_dropped);
         spawn_local(async move {
             let mut variants = Vec::new();
@@ -213,6 +219,7 @@ fn Printer(props: &PrinterProps) -> Html {
     if let Some(variants) = &*finished {
         return create_portal(sheets(&variants.0, order.has_key), body().into());
     }
-    let (number, variants) = (*current, order.variants);
+    let number = *current;
+    let variants = order.variants;
     html! { <p role="status">{ phrase!(practice::Generating, number, variants).text() }</p> }
 }

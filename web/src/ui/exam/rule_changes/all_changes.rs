@@ -13,7 +13,8 @@ use crate::words::rule_changes::{description, label};
 
 #[component]
 pub(crate) fn AllChanges() -> Html {
-    let (store, progress) = (use_store(), use_view(|view| view.progress.clone()));
+    let store = use_store();
+    let progress = use_view(|view| view.progress.clone());
     let offer = |change: RuleChange| {
         let mistake = change.into();
         html! {

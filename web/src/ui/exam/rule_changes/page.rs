@@ -28,7 +28,8 @@ pub(crate) fn ChangeAlone(props: &ChangeProps) -> Html {
 
 #[component]
 pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
-    let (store, mistake) = (use_store(), props.mistake);
+    let store = use_store();
+    let mistake = props.mistake;
     let language = use_view(|view| view.language);
     let remembered = use_memo((mistake, language), |_| {
         mistake.in_paper().and_then(HarmStory::of)
@@ -95,7 +96,8 @@ fn outcome(id: &'static str, heading: &str, outcome: &Outcome) -> Html {
 }
 
 fn buttons(store: &Store, mistake: Mistake) -> Html {
-    let (view, harm) = (store.view(), mistake.harm());
+    let view = store.view();
+    let harm = mistake.harm();
     let switch = match (view.makes(mistake), view.can_switch(mistake)) {
         (true, true) => rule_changes::restore(),
         (_, true) => rule_changes::switch_on(),

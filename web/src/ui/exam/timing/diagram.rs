@@ -74,12 +74,12 @@ pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -
         flight.arrival.unwrap_or(flight.sent).0 < end && !timing.is_down(flight.packet.to)
     };
     let flights: Vec<&Flight> = outcome.flights.iter().filter(is_shown).collect();
-    let (columns, table) = (Columns::of(outcome, &flights, end, room), timing.table());
-    let (width, height) = (
-        columns.x(end) + MARGIN_PX,
-        MARGIN_PX * (table.rows().len() as f64 + 0.4),
-    );
-    let (mut below, mut above) = (vec![text("", 14.0, 10.0, "ms")], Vec::new());
+    let columns = Columns::of(outcome, &flights, end, room);
+    let table = timing.table();
+    let width = columns.x(end) + MARGIN_PX;
+    let height = MARGIN_PX * (table.rows().len() as f64 + 0.4);
+    let mut below = vec![text("", 14.0, 10.0, "ms")];
+    let mut above = Vec::new();
     for &(first, at) in &columns.starts {
         let x = columns.x(first);
         below.extend([
@@ -114,7 +114,8 @@ pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -
         ]);
     }
     for step in outcome.steps.iter().take_while(|step| step.event < end) {
-        let (x, level) = (columns.x(step.event), y(step.node));
+        let x = columns.x(step.event);
+        let level = y(step.node);
         let role = match step.kind {
             StepKind::Stands => {
                 above.push(html! {
@@ -167,7 +168,8 @@ fn arrow(flight: &Flight, columns: &Columns) -> Html {
         kind if kind.is_response() => "beat",
         _ => "entries",
     };
-    let (x, rise) = (columns.x(flight.sent.0), y(packet.to) - y(packet.from));
+    let x = columns.x(flight.sent.0);
+    let rise = y(packet.to) - y(packet.from);
     let run = flight
         .arrival
         .map_or(MARGIN_PX, |(event, _)| columns.x(event) - x);

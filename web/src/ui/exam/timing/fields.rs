@@ -17,10 +17,8 @@ pub(super) fn fields(store: &Store, timing: &Timing) -> Html {
                  without: &'static str,
                  placeholder: &'static str| {
         let value = times.iter().copied().map(ms).collect::<Vec<_>>().join(" ");
-        let (label, test_id) = (
-            subject.replace('-', " ↔ ").replace('>', " → "),
-            format!("timing-{subject}"),
-        );
+        let label = subject.replace('-', " ↔ ").replace('>', " → ");
+        let test_id = format!("timing-{subject}");
         let before = timing.clone();
         let onchange = store.on(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value();
@@ -45,7 +43,8 @@ pub(super) fn fields(store: &Store, timing: &Timing) -> Html {
         }
     };
     let nodes: Vec<NodeId> = timing.table().nodes().collect();
-    let (mut timeouts, mut delays) = (Vec::new(), Vec::new());
+    let mut timeouts = Vec::new();
+    let mut delays = Vec::new();
     for &from in &nodes {
         let own = if timing.is_down(from) {
             &[]

@@ -36,7 +36,8 @@ pub(crate) struct TimingProps {
 
 #[component]
 pub(crate) fn TimingPage(props: &TimingProps) -> Html {
-    let (store, line) = (use_store(), use_node_ref());
+    let store = use_store();
+    let line = use_node_ref();
     let room = use_size(&line).width;
     // While the line cannot be read, the form keeps the last one that could.
     let last = use_mut_ref(|| None::<Timing>);

@@ -19,16 +19,15 @@ pub(super) struct NameFormProps {
 pub(super) fn NameForm(props: &NameFormProps) -> Html {
     // What was typed outlasts a visit to another screen, a change of language and a reload.
     let key = format!("glassraft.student.{}", props.assignment.title);
-    let (store, typed) = (
-        use_store(),
-        use_state_eq(|| browser::stored_in_tab(&key).unwrap_or_default()),
-    );
+    let store = use_store();
+    let typed = use_state_eq(|| browser::stored_in_tab(&key).unwrap_or_default());
     let (label, autocomplete) = match props.assignment.identifier {
         Identifier::Name => (texts::assignment::name(), "name"),
         Identifier::Number => (texts::assignment::number(), "off"),
         Identifier::Email => (texts::assignment::email(), "email"),
     };
-    let (set, draft_key) = (typed.setter(), key.clone());
+    let set = typed.setter();
+    let draft_key = key.clone();
     let oninput = move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
         browser::store_in_tab(&draft_key, &text);

@@ -25,7 +25,8 @@ pub(crate) struct AssignmentPageProps {
 
 #[component]
 pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
-    let (store, place) = (use_store(), use_lost_focus());
+    let store = use_store();
+    let place = use_lost_focus();
     let OpenAssignment { assignment, author } = &props.open;
     let progress = use_view(|view| Rc::clone(&view.progress));
     let shown = match author {

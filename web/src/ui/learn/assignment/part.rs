@@ -34,8 +34,10 @@ impl PartProps {
     }
 
     pub(super) fn card(&self, store: &Store, title: &str, content: Html) -> Html {
-        let (number, variant) = (self.index + 1, self.variant());
-        let (part, store) = (self.clone(), store.clone());
+        let number = self.index + 1;
+        let variant = self.variant();
+        let part = self.clone();
+        let store = store.clone();
         let oninput = move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
             part.save(&store, |work| {

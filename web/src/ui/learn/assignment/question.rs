@@ -14,7 +14,8 @@ use super::part::PartProps;
 
 #[component]
 pub(super) fn QuestionPart(props: &PartProps) -> Html {
-    let (store, variant) = (use_store(), props.variant());
+    let store = use_store();
+    let variant = props.variant();
     // Only complete answers are saved, so this state holds an incomplete one.
     let draft = use_state(|| {
         props
@@ -30,7 +31,9 @@ pub(super) fn QuestionPart(props: &PartProps) -> Html {
         exercise.given = answer.values().iter().cloned().map(Some).collect();
     }
     let enter = {
-        let (store, props, shown) = (store.clone(), props.clone(), exercise.clone());
+        let store = store.clone();
+        let props = props.clone();
+        let shown = exercise.clone();
         Callback::from(move |(part, value)| {
             let mut entered = shown.clone();
             entered.enter(part, value);

@@ -16,7 +16,9 @@ use super::part::PartProps;
 
 #[component]
 pub(super) fn TaskPart(props: &PartProps) -> Html {
-    let (store, part, variant) = (use_store(), props.part(), props.variant());
+    let store = use_store();
+    let part = props.part();
+    let variant = props.variant();
     let own = use_memo((Rc::clone(&props.assignment), variant), |_| {
         prepare(part, variant)
     });
@@ -27,7 +29,8 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
             html! { <p class="problem">{ assignment::broken() }</p> },
         );
     };
-    let (attempt, goals) = (props.work.attempt(variant), prepared.goals.len());
+    let attempt = props.work.attempt(variant);
+    let goals = prepared.goals.len();
     let (state, text) = match attempt {
         None => ("new", assignment::not_started().to_owned()),
         // A link can claim anything about its runs, so only a replay may say how far they came.

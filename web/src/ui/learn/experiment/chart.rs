@@ -69,8 +69,10 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     let drawing = use_memo((results.clone(), *size, texts::language()), |_| {
         draw(results, *size)
     });
-    let (svg, cursor) = (use_node_ref(), use_state_eq(|| None::<Cursor>));
-    let (shown, kind) = (Rc::clone(&results.experiment), results.experiment.kind());
+    let svg = use_node_ref();
+    let cursor = use_state_eq(|| None::<Cursor>);
+    let shown = Rc::clone(&results.experiment);
+    let kind = results.experiment.kind();
     let watch = use_store().on(move |trial| ExperimentCommand::Watch(Rc::clone(&shown), trial));
     let pointing = Pointing {
         drawing: Rc::clone(&drawing),
@@ -85,10 +87,8 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     let onclick = callback(&pointing, |it, event: MouseEvent| it.open(it.under(&event)));
     let onkeydown = callback(&pointing, |it, event| it.press(&event));
     let onfocus = callback(&pointing, |it, _| it.cursor.set(it.middle()));
-    let (onpointerleave, onblur) = (
-        callback(&cursor, |it, _| it.set(None)),
-        callback(&cursor, |it, _| it.set(None)),
-    );
+    let onpointerleave = callback(&cursor, |it, _| it.set(None));
+    let onblur = callback(&cursor, |it, _| it.set(None));
     // A click leaves the focus alone, so that the arrow keys of a slide remote keep their meaning.
     let onmousedown = Callback::from(|event: MouseEvent| event.prevent_default());
 
@@ -163,10 +163,8 @@ impl Pointing {
     }
 
     fn under(&self, event: &MouseEvent) -> Option<Cursor> {
-        let (frame, drawing) = (
-            self.svg.cast::<Element>()?.get_bounding_client_rect(),
-            &self.drawing,
-        );
+        let frame = self.svg.cast::<Element>()?.get_bounding_client_rect();
+        let drawing = &self.drawing;
         // A drawing that is scaled down keeps its shape, in the middle of its frame.
         let em = (frame.width() / drawing.width).min(frame.height() / drawing.height);
         let x = (f64::from(event.client_x()) - frame.left() - frame.width() / 2.0) / em

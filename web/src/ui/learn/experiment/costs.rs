@@ -13,7 +13,8 @@ use super::scale::Scale;
 const GAP: f64 = 1.1;
 
 pub(super) fn draw(drawing: &mut Drawing, results: &Results) {
-    let (top, bottom) = (ROW + 0.8, drawing.height - 2.0 * ROW - 0.8);
+    let top = ROW + 0.8;
+    let bottom = drawing.height - 2.0 * ROW - 0.8;
     let medians = results
         .all
         .iter()
@@ -54,7 +55,8 @@ pub(super) fn draw(drawing: &mut Drawing, results: &Results) {
     };
     let gaps = (of(Operation::Write).count() - 1) as f64;
     let across = |measured: &Measured| f64::from(measured.series.settings().nodes - 1) / gaps;
-    let (nodes_y, messages_y) = (bottom + ROW, bottom + 2.0 * ROW);
+    let nodes_y = bottom + ROW;
+    let messages_y = bottom + 2.0 * ROW;
     drawing.text(
         "axis-text",
         (plot.right + GAP, nodes_y),

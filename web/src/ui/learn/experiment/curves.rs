@@ -140,7 +140,8 @@ fn draw_axes(drawing: &mut Drawing, results: &Results) -> Axes {
 /// lie along the level part at its end.
 fn draw_curve(drawing: &mut Drawing, axes: &Axes, measured: &Measured) -> Vec<Place> {
     let summary = &measured.summary;
-    let (mut spots, mut corners) = (Vec::new(), Vec::new());
+    let mut spots = Vec::new();
+    let mut corners = Vec::new();
     let mut last = axes.at(summary.points.first().map_or(0, |point| point.time_us), 0.0);
     corners.push(last);
     for (rank, point) in (1_u32..).zip(&summary.points) {
@@ -181,7 +182,8 @@ fn name_curves(drawing: &mut Drawing, labels: &mut Labels, results: &Results) {
             .map_or(Micros::MAX, |point| point.time_us)
     });
     for (rank, measured) in ordered.into_iter().enumerate() {
-        let (line, spots) = (measured.index, &drawing.spots[measured.index]);
+        let line = measured.index;
+        let spots = &drawing.spots[measured.index];
         let along = if measured.summary.points.is_empty() {
             60
         } else {

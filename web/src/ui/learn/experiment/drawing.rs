@@ -19,7 +19,8 @@ const LEAST: Size = Size {
 pub(super) type Place = (f64, f64);
 
 pub(super) fn distance(one: Place, other: Place) -> f64 {
-    let (across, down) = (one.0 - other.0, one.1 - other.1);
+    let across = one.0 - other.0;
+    let down = one.1 - other.1;
     (across * across + down * down).sqrt()
 }
 
@@ -107,7 +108,8 @@ pub(super) struct Drawing {
 
 impl Drawing {
     pub(super) fn new(size: Size) -> Self {
-        let (width, height) = (size.width.max(LEAST.width), size.height.max(LEAST.height));
+        let width = size.width.max(LEAST.width);
+        let height = size.height.max(LEAST.height);
         let fitting = |columns: f64, rows: f64| (width / columns).min(height / rows);
         let font = fitting(40.0, 17.0)
             .clamp(12.0, 16.0)

@@ -56,9 +56,13 @@ struct FigureProps {
 
 #[component]
 fn Figure(props: &FigureProps) -> Html {
-    let (store, card, room) = (use_store(), use_lost_focus(), use_node_ref());
-    let (results, size) = (&props.results, use_size(&room));
-    let (kind, figures) = (results.experiment.kind(), table(results));
+    let store = use_store();
+    let card = use_lost_focus();
+    let room = use_node_ref();
+    let results = &props.results;
+    let size = use_size(&room);
+    let kind = results.experiment.kind();
+    let figures = table(results);
     let hint = if kind == Kind::DataCentres {
         experiment::click_row()
     } else {

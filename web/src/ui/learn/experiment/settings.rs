@@ -21,8 +21,10 @@ pub(super) struct SettingsProps {
 
 #[component]
 pub(super) fn Settings(props: &SettingsProps) -> Html {
-    let (shown, store) = (&props.shown, use_store());
-    let (kind, count) = (shown.kind(), shown.lines().len());
+    let shown = &props.shown;
+    let store = use_store();
+    let kind = shown.kind();
+    let count = shown.lines().len();
     // The sliders move the newest line, unless the user has chosen another.
     let chosen = use_state_eq(|| None::<usize>);
     let line = chosen.filter(|index| *index < count).unwrap_or(count - 1);
@@ -109,13 +111,15 @@ struct SliderProps {
 
 #[component]
 fn Slider(props: &SliderProps) -> Html {
-    let (shown, line, knob) = (Rc::clone(&props.shown), props.line, props.knob);
-    let (kind, settings) = (shown.kind(), shown.lines()[line]);
-    let (stops, value) = (knob.stops(&settings), knob_value(kind, knob, &settings));
-    let (position, last) = (
-        stops.partition_point(|stop| *stop < knob.value(&settings)),
-        stops.len().saturating_sub(1),
-    );
+    let shown = Rc::clone(&props.shown);
+    let line = props.line;
+    let knob = props.knob;
+    let kind = shown.kind();
+    let settings = shown.lines()[line];
+    let stops = knob.stops(&settings);
+    let value = knob_value(kind, knob, &settings);
+    let position = stops.partition_point(|stop| *stop < knob.value(&settings));
+    let last = stops.len().saturating_sub(1);
     let input = use_node_ref();
     // Yew would set the value before a new maximum, and the browser would cut it off at the old one.
     use_effect_with((input.clone(), position, last), |(drawn, at, _)| {

@@ -43,11 +43,10 @@ pub(super) fn draw(drawing: &mut Drawing, results: &Results) {
 
     drawing.heading(experiment::write_axis());
     for measured in &results.all {
-        let (series, y) = (
-            &measured.series,
-            ROW + 0.2 + (measured.index as f64 + 0.5) * row,
-        );
-        let (line, failed) = (series.site_sizes().len() - 1, failed_site(series));
+        let series = &measured.series;
+        let y = ROW + 0.2 + (measured.index as f64 + 0.5) * row;
+        let line = series.site_sizes().len() - 1;
+        let failed = failed_site(series);
         if failed.is_none() {
             drawing.line(
                 "grid-line",

@@ -10,7 +10,8 @@ use crate::words;
 
 #[component]
 pub(crate) fn TrialBar() -> Html {
-    let (store, screen) = (use_store(), use_view(|view| view.screen.clone()));
+    let store = use_store();
+    let screen = use_view(|view| view.screen.clone());
     let is_changed = use_view(|view| {
         let run = &view.throttled;
         run.actions != run.prepared

@@ -80,7 +80,8 @@ fn test_choice(store: &Store, moment: &Moment) -> Html {
     if let [only] = &moment.tests[..] {
         return english(&only.name);
     }
-    let (mut options, mut lines) = (Vec::new(), Vec::new());
+    let mut options = Vec::new();
+    let mut lines = Vec::new();
     for test in &moment.tests {
         options.push((test.number.to_string(), test_label(test)));
         lines.push(test.line);

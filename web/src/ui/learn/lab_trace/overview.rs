@@ -20,7 +20,8 @@ pub(super) fn overview(
     width: f64,
 ) -> Html {
     let (first, last) = moment.lines;
-    let (clicked, keyed) = (Rc::clone(whole), Rc::clone(whole));
+    let clicked = Rc::clone(whole);
+    let keyed = Rc::clone(whole);
     let onclick = going_to(store, move |event: MouseEvent| {
         line_of_click(
             &event,

@@ -16,8 +16,10 @@ use super::steps::steps;
 
 #[component]
 pub(crate) fn TracePage() -> Html {
-    let (store, open) = (use_store(), use_view(|view| view.trace.clone()));
-    let (panel, pictures) = (use_lost_focus(), use_node_ref());
+    let store = use_store();
+    let open = use_view(|view| view.trace.clone());
+    let panel = use_lost_focus();
+    let pictures = use_node_ref();
     let width = use_size(&pictures).width;
     let place = match open.as_ref().map(|opened| &opened.state) {
         Some(TraceState::Shown(viewer, line)) => Some((Rc::clone(viewer), *line)),

@@ -30,7 +30,8 @@ fn fit(body: &HtmlElement) {
         shrink_until(body, factors, fits)
     };
     // Each attempt makes the browser lay the panel out, so the two most common outcomes are settled first.
-    let ([best, smaller @ ..], [.., smallest]) = (USUAL, TALL);
+    let [best, smaller @ ..] = USUAL;
+    let [.., smallest] = TALL;
     if attempt(false, &[best], shows_all) {
         return;
     }

@@ -50,7 +50,8 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let played = use_played(source);
     let store = use_store();
     let page = use_view(|view| view.page);
-    let (is_full, is_presenting) = (page == PageView::Full, page == PageView::Presenting);
+    let is_full = page == PageView::Full;
+    let is_presenting = page == PageView::Presenting;
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let is_covered = use_state_eq(|| true);
     let class = use_view(|view| view.class.report().cloned()).filter(|class| {
@@ -162,7 +163,8 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
             set.set(false);
         }
     });
-    let (on_key, cover) = (uncover.clone(), is_covered.setter());
+    let on_key = uncover.clone();
+    let cover = is_covered.setter();
     use_effect_with((), move |()| {
         let listener = EventListener::new(&window(), "keydown", move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else {

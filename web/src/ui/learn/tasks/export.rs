@@ -54,7 +54,8 @@ impl Opened {
         state: &UseStateHandle<State>,
         change: impl Fn(&mut Self, T) + 'static,
     ) -> Callback<T> {
-        let (earlier, set) = (self.clone(), state.setter());
+        let earlier = self.clone();
+        let set = state.setter();
         Callback::from(move |event| {
             let mut opened = earlier.clone();
             change(&mut opened, event);
@@ -86,9 +87,11 @@ async fn open(file: File, title: &str) -> Result<Opened, String> {
 #[component]
 pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
     let state = use_state(|| State::None);
-    let (set, results) = (state.setter(), props.results.clone());
+    let set = state.setter();
+    let results = props.results.clone();
     let on_file = OnFile::Unread(Callback::from(move |file| {
-        let (set, results) = (set.clone(), results.clone());
+        let set = set.clone();
+        let results = results.clone();
         spawn_local(async move { set.set(Some(open(file, &results.title).await)) });
     }));
     let opened = state.as_ref().and_then(|read| read.as_ref().ok());
@@ -178,7 +181,8 @@ fn save_button(original: &str, file: &Filled) -> Html {
     let stem = original
         .rsplit_once('.')
         .map_or(original, |(start, _)| start);
-    let (name, bytes) = (format!("{stem}-filled.csv"), file.bytes.clone());
+    let name = format!("{stem}-filled.csv");
+    let bytes = file.bytes.clone();
     let onclick = Callback::from(move |_: MouseEvent| browser::download(&name, "text/csv", &bytes));
     html! { <Button primary={file.warning.is_none()} test_id="save-gradebook" label={homework::save_gradebook()} {onclick} /> }
 }

@@ -13,7 +13,9 @@ pub(super) fn summary(book: &Gradebook) -> Html {
             .filter(|row| row.status == status)
             .count()
     };
-    let (students, marked, missing) = (book.total(), count(Status::Marked), count(Status::Missing));
+    let students = book.total();
+    let marked = count(Status::Marked);
+    let missing = count(Status::Missing);
     html! {
         <>
             <strong>{ phrase!(assignment::Summary, students, marked, missing, unclear = students - marked - missing).text() }</strong>

@@ -22,7 +22,9 @@ pub(crate) fn Homework() -> Html {
     let class = use_state(|| None::<Rc<Roster>>);
     let on_roster = use_callback(class.setter(), |roster, set| set.set(roster));
     let open_task = {
-        let (own_task, task, problem) = (own_task.setter(), task.setter(), problem.setter());
+        let own_task = own_task.setter();
+        let task = task.setter();
+        let problem = problem.setter();
         OnFile::Text(Callback::from(
             move |(name, text): (String, Result<String, FileError>)| {
                 problem.set(text.clone().err());

@@ -156,7 +156,8 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
         _ if shown == 0 => texts::tasks::show_hint(),
         _ => texts::tasks::another_hint(),
     };
-    let (is_idle, store) = (command.is_none(), store.clone());
+    let is_idle = command.is_none();
+    let store = store.clone();
     let onclick = move |event: MouseEvent| {
         // A double click for the last hint must not give the solution away.
         if let Some(learn) = command

@@ -79,8 +79,10 @@ impl Form {
             return;
         }
         self.change(|state| {
-            (state.text, state.files) = (String::new(), Rc::new(files));
-            (state.overrides, state.encoding) = (Overrides::default(), None);
+            state.text = String::new();
+            state.files = Rc::new(files);
+            state.overrides = Overrides::default();
+            state.encoding = None;
         });
         self.check();
     }
@@ -127,7 +129,9 @@ pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
         redraw: use_force_update(),
     };
     form.state.borrow_mut().on_roster = props.on_roster.clone();
-    let (area, files, folder) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let area = use_node_ref();
+    let files = use_node_ref();
+    let folder = use_node_ref();
     let on_drop = form.callback(Form::open);
     use_effect_with(area.clone(), move |inside| {
         let listener = listen_to_drops(inside.clone(), on_drop);
@@ -199,7 +203,8 @@ fn listen_to_drops(inside: NodeRef, on_drop: Callback<Vec<ChosenFile>>) -> Event
         };
         event.prevent_default();
         event.stop_propagation();
-        let (files, done) = (browser::dropped_files(&data), on_drop.clone());
+        let files = browser::dropped_files(&data);
+        let done = on_drop.clone();
         spawn_local(async move { done.emit(files.await) });
     })
 }

@@ -187,7 +187,8 @@ impl<'a> FormInput<'a> {
 
     /// A line that sets one field, to check whether the console understands the value.
     fn probe(&self, field: FormField) -> String {
-        let (prefix, value) = (self.prefix(), self.value(field));
+        let prefix = self.prefix();
+        let value = self.value(field);
         let name = field.name();
         match field {
             FormField::Shape => format!("{prefix} latency 1ms {value}"),
@@ -249,7 +250,8 @@ impl<'a> FormInput<'a> {
         let prefix = self.prefix();
         let wants_latency = self.wants(FormField::Latency) || self.wants(FormField::Shape);
         let latency = wants_latency.then(|| {
-            let (times, shape) = (self.value(FormField::Latency), self.value(FormField::Shape));
+            let times = self.value(FormField::Latency);
+            let shape = self.value(FormField::Shape);
             (
                 FormField::Latency,
                 format!("{prefix} latency {times} {shape}"),

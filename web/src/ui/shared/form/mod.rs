@@ -42,7 +42,8 @@ pub(crate) fn Form(props: &FormProps) -> Html {
     let typed = use_state_eq(Typed::default);
     let error = use_state_eq(|| None::<FieldProblem>);
     let put = {
-        let (typed, error) = (typed.clone(), error.clone());
+        let typed = typed.clone();
+        let error = error.clone();
         Callback::from(move |(field, value): (FormField, String)| {
             let others = typed.iter().filter(|(other, _)| *other != field);
             let all = others.cloned().chain([(field, value)]);
@@ -52,8 +53,10 @@ pub(crate) fn Form(props: &FormProps) -> Html {
     };
     // Applies the form, or starts a new run with it.
     let finish = {
-        let (store, typed, rows, error) =
-            (store.clone(), typed.clone(), rows.clone(), error.clone());
+        let store = store.clone();
+        let typed = typed.clone();
+        let rows = rows.clone();
+        let error = error.clone();
         let on_done = props.on_done.clone();
         Callback::from(move |starts_run: bool| {
             let all = starts_run || subject.is_one_time();
@@ -81,7 +84,9 @@ pub(crate) fn Form(props: &FormProps) -> Html {
     });
     let start_run = finish.reform(|_: MouseEvent| true);
     let reset = {
-        let (typed, rows, error) = (typed.clone(), rows.clone(), error.clone());
+        let typed = typed.clone();
+        let rows = rows.clone();
+        let error = error.clone();
         Callback::from(move |_: MouseEvent| {
             let all = rows.iter().map(|row| (row.field, row.default.clone()));
             typed.set(Rc::new(all.collect()));
@@ -94,7 +99,8 @@ pub(crate) fn Form(props: &FormProps) -> Html {
         |row| shown(row, subject, &typed),
         subject.is_one_time(),
     );
-    let (nothing, id) = (filled.is_empty(), subject.test_id());
+    let nothing = filled.is_empty();
+    let id = subject.test_id();
     html! {
         <form class="form" data-testid={format!("form-{id}")} autocomplete="off" novalidate=true
             aria-label={words::form::title(subject)} {onsubmit}>

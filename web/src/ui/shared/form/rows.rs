@@ -115,7 +115,8 @@ fn overridden<T: Copy + PartialEq>(
 }
 
 fn network(view: &View, links: &[(NodeId, NodeId)]) -> Vec<FormRow> {
-    let (default, overrides) = (&view.setup.network, &view.frame.links);
+    let default = &view.setup.network;
+    let overrides = &view.frame.links;
     let each = || links.iter().map(|(from, to)| overrides.get(*from, *to));
     let latencies = each().map(|link| link.latency);
     let shapes = each().map(|link| Some(link.latency?.shape));
@@ -123,7 +124,8 @@ fn network(view: &View, links: &[(NodeId, NodeId)]) -> Vec<FormRow> {
     let copies = each().map(|link| link.duplicate_ppm);
     let reorder = each().map(|link| link.reorder_ppm);
     let rates = each().map(|link| link.bandwidth_bytes_per_s);
-    let (latency, rate) = (default.latency, default.bandwidth_bytes_per_s);
+    let latency = default.latency;
+    let rate = default.bandwidth_bytes_per_s;
     let shape = |shape| notation::shape(shape).to_owned();
     let share = notation::share;
     vec![
@@ -137,7 +139,8 @@ fn network(view: &View, links: &[(NodeId, NodeId)]) -> Vec<FormRow> {
 }
 
 fn timeouts(view: &View, only: Option<NodeId>) -> Vec<FormRow> {
-    let (frame, setup) = (&view.frame, &view.setup);
+    let frame = &view.frame;
+    let setup = &view.setup;
     if !matches!(setup.system_kind(), SystemKind::Etcd | SystemKind::Raft) {
         return Vec::new();
     }
@@ -162,7 +165,8 @@ fn timeouts(view: &View, only: Option<NodeId>) -> Vec<FormRow> {
 }
 
 fn delay_and_loss(view: &View) -> Vec<FormRow> {
-    let (default, links) = (&view.setup.network, pairs(&view.frame));
+    let default = &view.setup.network;
+    let links = pairs(&view.frame);
     if links.is_empty() {
         return Vec::new();
     }
@@ -171,10 +175,8 @@ fn delay_and_loss(view: &View) -> Vec<FormRow> {
             .iter()
             .map(|(from, to)| view.frame.links.get(*from, *to))
     };
-    let (latencies, loss) = (
-        each().map(|link| link.latency),
-        each().map(|link| link.loss_ppm),
-    );
+    let latencies = each().map(|link| link.latency);
+    let loss = each().map(|link| link.loss_ppm);
     let mut rows = vec![
         overridden(FormField::DelayMs, latencies, default.latency, |it| {
             timing::span(it.min_us, it.max_us)

@@ -87,7 +87,8 @@ fn show_to_others(name: &str, view: &View) -> Planned {
 /// An action about the run.
 pub(super) fn of_run(name: &str, store: &Store) -> Planned {
     let view = store.view();
-    let (run, system) = (&view.throttled, view.setup.system_kind());
+    let run = &view.throttled;
+    let system = view.setup.system_kind();
     let tool = |tab| Ok(Effect::SendInFullPage(SessionCommand::ShowTab(tab)));
     let picture = |wanted: Picture| {
         pictures_of(system)

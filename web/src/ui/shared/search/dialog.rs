@@ -53,7 +53,8 @@ pub(crate) fn Search(props: &SearchProps) -> Html {
         }
     });
     let close = store.on(|()| SessionCommand::Search(None));
-    let (on_dialog, on_open) = (props.on_dialog.clone(), props.on_open.clone());
+    let on_dialog = props.on_dialog.clone();
+    let on_open = props.on_open.clone();
     use_effect_with(request, move |asked| match asked {
         None => {}
         Some(SearchRequest::Words(_)) => on_open.emit(()),
@@ -134,7 +135,8 @@ impl Handlers {
 
     fn select(&self, place: usize) {
         let mut list = self.list.borrow_mut();
-        (list.selected, list.refusal) = (place.checked_rem(list.rows.len()).unwrap_or(0), None);
+        list.selected = place.checked_rem(list.rows.len()).unwrap_or(0);
+        list.refusal = None;
         drop(list);
         self.redraw.force_update();
         browser::scroll_to_named_once_drawn(SELECTED);
@@ -155,7 +157,8 @@ impl Handlers {
     }
 
     fn press(&self, event: &KeyboardEvent) {
-        let (selected, count) = (self.list.borrow().selected, self.list.borrow().rows.len());
+        let selected = self.list.borrow().selected;
+        let count = self.list.borrow().rows.len();
         match event.key().as_str() {
             _ if event.is_composing() || event.key_code() == COMPOSING => return,
             "ArrowDown" => self.select(selected + 1),
@@ -197,7 +200,8 @@ fn Combobox(props: &ComboboxProps) -> Html {
     };
     // The run goes on behind the dialog, which changes what is possible.
     let _moment = use_view(|view| view.throttled.frame.events);
-    let (filling, finding) = (handlers.clone(), handlers.clone());
+    let filling = handlers.clone();
+    let finding = handlers.clone();
     use_effect_with(props.first_words.clone(), move |words| {
         filling.find(Some(words));
     });

@@ -27,13 +27,15 @@ pub(super) fn use_index(is_needed: bool) -> (Loaded, Callback<()>) {
             return;
         }
         setter.set(Loaded::default());
-        let (setter, is_under_way) = (setter.clone(), Rc::clone(&is_under_way));
+        let setter = setter.clone();
+        let is_under_way = Rc::clone(&is_under_way);
         spawn_local(async move {
             setter.set(load(texts::language()).await);
             is_under_way.replace(false);
         });
     });
-    let (start, is_incomplete) = (retry.clone(), loaded.index.is_none() || loaded.has_failed);
+    let start = retry.clone();
+    let is_incomplete = loaded.index.is_none() || loaded.has_failed;
     use_effect_with(is_needed, move |_| {
         if is_needed && is_incomplete {
             start.emit(());

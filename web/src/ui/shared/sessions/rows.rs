@@ -20,7 +20,8 @@ pub(super) fn row(
     let button = |test_id: &'static str,
                   label: &'static str,
                   act: fn(&SessionActions, SessionSummary)| {
-        let (actions, summary) = (actions.clone(), summary.clone());
+        let actions = actions.clone();
+        let summary = summary.clone();
         let onclick = Callback::from(move |_: MouseEvent| act(&actions, summary.clone()));
         let hint = phrase!(texts::sessions::ButtonHint, button = label, session = title).text();
         html! {
@@ -65,7 +66,8 @@ pub(super) fn row(
 /// The input for a new name.
 fn name_input(summary: &SessionSummary, actions: &SessionActions) -> Html {
     let onkeydown = {
-        let (actions, summary) = (actions.clone(), summary.clone());
+        let actions = actions.clone();
+        let summary = summary.clone();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" => {
                 actions.renaming.set(None);

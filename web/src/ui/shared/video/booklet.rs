@@ -32,8 +32,10 @@ pub(crate) struct LectureHandoutProps {
 
 #[component]
 pub(crate) fn LectureHandout(props: &LectureHandoutProps) -> Html {
-    let (store, update) = (use_store(), use_force_update());
-    let (plan, total) = (props.plan.clone(), props.plan.lecture.parts().len());
+    let store = use_store();
+    let update = use_force_update();
+    let plan = props.plan.clone();
+    let total = props.plan.lecture.parts().len();
     let results: Rc<RefCell<Vec<Result<Printed, String>>>> = use_mut_ref(Vec::new);
     // The drawing stops when the dialog closes, because that drops the results.
     let progress = Rc::downgrade(&results);

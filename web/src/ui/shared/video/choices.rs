@@ -34,7 +34,8 @@ pub(super) fn choices<T: Copy + PartialEq + 'static>(
 ) -> Html {
     let is_list = all.iter().any(|choice| choice.detail.is_some());
     let one = |choice: Choice<T>| {
-        let (value, set) = (choice.value, state.setter());
+        let value = choice.value;
+        let set = state.setter();
         html! {
             <label key={choice.id.clone()} data-testid={format!("{name}-{}", choice.id)}>
                 <input type="radio" {name} checked={value == chosen} disabled={!choice.is_possible} onchange={move |_| set.set(value)} />

@@ -89,7 +89,8 @@ pub(super) fn use_drawing(order: Order, attempt: u32) -> Rc<Drawing> {
     let update = use_force_update();
     use_memo((order, attempt), |(order, _)| {
         let drawing = Drawing::begin(order);
-        let (ordered, progress) = (order.clone(), Rc::downgrade(&drawing));
+        let ordered = order.clone();
+        let progress = Rc::downgrade(&drawing);
         spawn_local(async move {
             let result = draw(&ordered, &progress, || update.force_update()).await;
             if let Some(alive) = progress.upgrade() {

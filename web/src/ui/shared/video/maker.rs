@@ -153,8 +153,9 @@ fn Saving(props: &SavingProps) -> Html {
     let is_wanted = use_state_eq(|| false);
     let update = use_force_update();
     let name = format!("glassraft-{}.{}", chosen.subject.name(), format.extension());
-    let (finished, media_type, set_wanted) =
-        (drawing.clone(), format.media_type(), is_wanted.setter());
+    let finished = drawing.clone();
+    let media_type = format.media_type();
+    let set_wanted = is_wanted.setter();
     use_effect_with(*is_wanted && props.has_ended, move |is_due| {
         if *is_due {
             set_wanted.set(false);
@@ -165,14 +166,16 @@ fn Saving(props: &SavingProps) -> Html {
     });
     let result = drawing.result.borrow();
     let is_stopped = drawing.is_cancelled.get() || matches!(*result, Some(Err(_)));
-    let (set_wanted, on_again) = (is_wanted.setter(), props.on_again.clone());
+    let set_wanted = is_wanted.setter();
+    let on_again = props.on_again.clone();
     let save = Callback::from(move |_: MouseEvent| {
         if is_stopped {
             on_again.emit(());
         }
         set_wanted.set(true);
     });
-    let (set_wanted, cancelled) = (is_wanted.setter(), drawing.clone());
+    let set_wanted = is_wanted.setter();
+    let cancelled = drawing.clone();
     let cancel = Callback::from(move |_: MouseEvent| {
         cancelled.is_cancelled.set(true);
         set_wanted.set(false);

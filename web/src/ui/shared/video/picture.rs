@@ -138,7 +138,8 @@ fn paper(view: &View) -> Html {
 /// Draws a picture of a video. The line for a rule keeps its room while it is empty, so that the picture does not jump.
 fn screen(view: &View, text: &Phrase, rule: Option<&DecidingRule>) -> Html {
     let has_line = has_rule_line(view);
-    let (width, height) = (f64::from(SCREEN.0), f64::from(SCREEN.1));
+    let width = f64::from(SCREEN.0);
+    let height = f64::from(SCREEN.1);
     let (font, lines) = fit(text, width - 2.0 * MARGIN.0, TEXT_HEIGHT - MARGIN.1);
     let line = |(place, spans): (usize, Vec<Span>)| {
         let y = MARGIN.1 + font * (1.0 + place as f64 * LEADING);

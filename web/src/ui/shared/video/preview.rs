@@ -40,7 +40,8 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
     let shown = drawing.pictures.borrow().get(*place).cloned();
     let index = shown.as_ref().map_or(0, |(index, _)| *index);
     let next = Some((*place + 1) % drawing.total).filter(|next| *plays && next < drawn);
-    let (set_place, ms) = (place.setter(), video.shots[index].ms);
+    let set_place = place.setter();
+    let ms = video.shots[index].ms;
     use_effect_with(next, move |next| {
         let timer = next.map(|later| Timeout::new(ms, move || set_place.set(later)));
         move || drop(timer)
@@ -52,7 +53,9 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
     let passed_ms: u32 = video.shots[..index].iter().map(|shot| shot.ms).sum();
     let present = video.steps().take_while(|(of, _)| *of <= index).last();
     let step = |(of, name)| {
-        let (set_place, set_plays, all) = (place.setter(), plays.setter(), drawing.clone());
+        let set_place = place.setter();
+        let set_plays = plays.setter();
+        let all = drawing.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             let pictures = all.pictures.borrow();
             set_place.set(pictures.partition_point(|(before, _)| *before < of));

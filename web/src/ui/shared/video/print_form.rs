@@ -41,7 +41,8 @@ pub(super) fn PrintForm(props: &PrintFormProps) -> Html {
         browser::store(ADDRESS_KEY, &address);
         set_typed.set(address);
     });
-    let (sheet, is_ready) = (props.paper.emit(page), props.is_ready);
+    let sheet = props.paper.emit(page);
+    let is_ready = props.is_ready;
     html! {
         <div class="handout-maker" data-testid="handout" data-ready={is_ready.to_string()}>
             <div class="handout-preview" tabindex="0" role="group" aria-label={handout::preview()}>{ sheet.clone() }</div>

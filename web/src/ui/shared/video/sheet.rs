@@ -79,7 +79,8 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
         .steps()
         .filter(|(_, name)| matches!(name, StepName::Lesson(_)));
     for ((picture, _), (index, pause)) in paused.zip(scene.pauses.iter().enumerate()) {
-        let (step, number) = (&steps[pause.step], pause.step + 1);
+        let step = &steps[pause.step];
+        let number = pause.step + 1;
         let place = Some((pause.run, pause.position));
         let chart = &scene.charts[index];
         if pause.answered {

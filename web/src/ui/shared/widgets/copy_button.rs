@@ -25,9 +25,12 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     let copied = use_state_eq(|| None::<bool>);
     let timer = use_mut_ref(|| None::<Timeout>);
     let onclick = {
-        let (text, copied) = (props.text.clone(), copied.setter());
+        let text = props.text.clone();
+        let copied = copied.setter();
         Callback::from(move |_: MouseEvent| {
-            let (text, copied, timer) = (text.emit(()), copied.clone(), timer.clone());
+            let text = text.emit(());
+            let copied = copied.clone();
+            let timer = timer.clone();
             spawn_local(async move {
                 copied.set(Some(browser::copy(text).await));
                 *timer.borrow_mut() = Some(Timeout::new(SHOWN_MS, move || copied.set(None)));

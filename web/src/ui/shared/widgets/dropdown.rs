@@ -32,7 +32,8 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         Callback::from(move |_: MouseEvent| open.set(!*open))
     };
     let close = {
-        let (set, button) = (open.setter(), props.test_id);
+        let set = open.setter();
+        let button = props.test_id;
         move || {
             set.set(false);
             // A dialog that opens now returns the focus to this button.
@@ -40,7 +41,8 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         }
     };
     let onclick = {
-        let (close, set) = (close.clone(), open.setter());
+        let close = close.clone();
+        let set = open.setter();
         Callback::from(move |event: MouseEvent| {
             let target = event.target_dyn_into::<Element>();
             let button = target.and_then(|target| target.closest("button").ok().flatten());
@@ -75,7 +77,8 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         })
     };
     let onfocusout = {
-        let (set, place) = (open.setter(), place.clone());
+        let set = open.setter();
+        let place = place.clone();
         Callback::from(move |event: FocusEvent| {
             let next = event
                 .related_target()

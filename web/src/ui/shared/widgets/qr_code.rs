@@ -44,7 +44,8 @@ pub(crate) fn fits_qr_code(text: &str) -> bool {
 /// The QR code of a text; `None` if the text is too long.
 fn encode(text: &str) -> Option<Code> {
     let segments = QrSegment::make_segments(text);
-    let (smallest, largest) = (Version::new(1), Version::new(MAX_VERSION));
+    let smallest = Version::new(1);
+    let largest = Version::new(MAX_VERSION);
     Code::encode_segments_advanced(&segments, QrCodeEcc::Low, smallest, largest, None, true).ok()
 }
 

@@ -54,7 +54,8 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
     let at_end = use_state_eq(|| follows);
     let onscroll = {
         let was_at_end = *at_end;
-        let (first, at_end) = (first.setter(), at_end.setter());
+        let first = first.setter();
+        let at_end = at_end.setter();
         let scroller = scroller.clone();
         let last_top = use_mut_ref(|| 0.0);
         use_callback(
@@ -97,7 +98,8 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
             .min(last_first)
     });
     {
-        let (scroller, first) = (scroller.clone(), first.setter());
+        let scroller = scroller.clone();
+        let first = first.setter();
         use_effect_with((key, total, size), move |(key, ..)| {
             let is_there = size.height > 0.0;
             if key.is_none() || !is_there || *placed.borrow() == *key {

@@ -69,7 +69,8 @@ pub(crate) fn ForPhones() -> Html {
 /// Whether the lesson shows a chart whose trials are still running. Until they end, phones get only the texts.
 #[hook]
 fn use_unfinished_chart() -> bool {
-    let (store, chart) = (use_store(), use_view(View::lesson_chart));
+    let store = use_store();
+    let chart = use_view(View::lesson_chart);
     let finished = use_state_eq(|| None);
     let set = finished.setter();
     use_effect_with(chart.clone(), move |shown| {

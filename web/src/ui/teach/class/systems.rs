@@ -153,7 +153,8 @@ fn screen(
     systems: &[(SystemKind, bool)],
     is_covered: bool,
 ) -> PhoneScreen {
-    let (item, title) = (Item::of_lesson(source), words::course::lesson_title(source));
+    let item = Item::of_lesson(source);
+    let title = words::course::lesson_title(source);
     if let Some(text) = &mut topic {
         words::lessons::translation(item).apply(text);
     }

@@ -194,7 +194,8 @@ pub(super) fn Count(props: &CountProps) -> Html {
 /// The view as on a phone, enlarged to its place: beside the answers, there is no room for the columns of a projector.
 #[component]
 fn ScaledViews() -> Html {
-    let (place, views) = (use_node_ref(), use_node_ref());
+    let place = use_node_ref();
+    let views = use_node_ref();
     let size = use_size(&place);
     use_effect_with((size, views.clone()), |(size, views)| {
         let scale = (size.width / PHONE_WIDTH).max(0.1);

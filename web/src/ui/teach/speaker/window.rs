@@ -25,7 +25,8 @@ pub(crate) fn Speaker() -> Html {
     let is_open = use_view(|view| view.lecture.has_speaker());
     let state = use_reducer(SpeakerChoices::default);
     let root = use_state_eq(|| None);
-    let (set_root, dispatcher) = (root.setter(), state.dispatcher());
+    let set_root = root.setter();
+    let dispatcher = state.dispatcher();
     use_effect_with(is_open, move |is_open| {
         let opened = is_open.then(|| open(&store, dispatcher)).flatten();
         set_root.set(opened.as_ref().map(|window| window.root.clone()));
@@ -72,7 +73,8 @@ fn open(store: &Store, state: UseReducerDispatcher<SpeakerChoices>) -> Option<Se
         closing.send(SessionCommand::Lecture(LectureCommand::ShowSpeaker(false)));
     });
     state.dispatch(Change::Opened);
-    let (on_close, lecture) = (close.clone(), store.clone());
+    let on_close = close.clone();
+    let lecture = store.clone();
     let on_key = Callback::from(move |(key, repeats): (String, bool)| match &*key {
         "s" | "S" | "?" if repeats => {}
         "s" | "S" => on_close.emit(()),

@@ -224,7 +224,8 @@ fn deliver_stream_request(world: &mut World<Etcd>, id: RequestId, request: Rc<St
     let Some(stream) = stream.filter(|stream| stream.is_connected) else {
         return;
     };
-    let (node, token) = (stream.node, stream.caller.token.clone());
+    let node = stream.node;
+    let token = stream.caller.token.clone();
     if let Some(backlog) = &mut environment.node(node).backlog {
         if !backlog.request(ClientMessage::StreamRequest(id, request, token)) {
             close_stream_at_node(world, id);

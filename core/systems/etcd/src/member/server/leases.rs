@@ -76,7 +76,8 @@ impl Server {
         let Some(client) = self.requests.lease_calls.get(call) else {
             return;
         };
-        let (own, leader) = (self.raft.id(), self.raft.leader_id());
+        let own = self.raft.id();
+        let leader = self.raft.leader_id();
         let pause_us = if !self.raft.has_leader() {
             self.identity.options.election_timeout_us()
         } else if leader == own {

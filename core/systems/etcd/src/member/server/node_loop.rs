@@ -134,7 +134,8 @@ impl Server {
 
     /// Returns the messages that leave at once, and those that wait for the disk.
     fn take_messages(&self, ready: &mut Ready) -> (Vec<Message>, Vec<Message>) {
-        let (at_once, after_write) = (ready.take_messages(), ready.take_persisted_messages());
+        let at_once = ready.take_messages();
+        let after_write = ready.take_persisted_messages();
         if self.acknowledges_before_sync(&after_write) {
             return (after_write, Vec::new());
         }

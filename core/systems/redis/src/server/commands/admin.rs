@@ -25,7 +25,8 @@ pub(super) fn info(call: &mut Call<'_>) -> CommandResult {
 
 /// The time of the server's clock, in seconds and in µs behind them.
 pub(super) fn time(call: &mut Call<'_>) -> CommandResult {
-    let (seconds, rest_us) = (call.now_ms / 1_000, call.now_ms % 1_000 * 1_000);
+    let seconds = call.now_ms / 1_000;
+    let rest_us = call.now_ms % 1_000 * 1_000;
     let numbers = [seconds, rest_us].map(|number| Reply::text(number.to_string()));
     now(Reply::Array(numbers.to_vec()))
 }

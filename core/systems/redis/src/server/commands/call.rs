@@ -116,7 +116,8 @@ pub(super) fn wrong_arity(name: &str) -> Reply {
 
 /// The reply to an unknown subcommand.
 pub(super) fn unknown_subcommand(call: &Call<'_>) -> Reply {
-    let (name, action) = (call.name().to_uppercase(), &call.arguments[1]);
+    let name = call.name().to_uppercase();
+    let action = &call.arguments[1];
     let action = String::from_utf8_lossy(action);
     Reply::error(format!("unknown subcommand '{action}'. Try {name} HELP."))
 }

@@ -9,7 +9,8 @@ use super::call::{Call, CommandResult, bulks, now, syntax_error, word, wrong_ari
 
 /// `HSET`, and `HMSET`, which does not count the new fields.
 pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
-    let (key, rest) = (&call.arguments[1], &call.arguments[2..]);
+    let key = &call.arguments[1];
+    let rest = &call.arguments[2..];
     if !rest.len().is_multiple_of(2) {
         return Err(wrong_arity(&call.name()));
     }
@@ -27,7 +28,9 @@ pub(super) fn hset(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn hsetnx(call: &mut Call<'_>) -> CommandResult {
-    let (key, name, text) = (&call.arguments[1], &call.arguments[2], &call.arguments[3]);
+    let key = &call.arguments[1];
+    let name = &call.arguments[2];
+    let text = &call.arguments[3];
     if call.server.data.hash(key, call.now_ms)?.contains(name) {
         return now(Reply::Integer(0));
     }
@@ -38,7 +41,8 @@ pub(super) fn hsetnx(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn hdel(call: &mut Call<'_>) -> CommandResult {
-    let (key, names) = (&call.arguments[1], &call.arguments[2..]);
+    let key = &call.arguments[1];
+    let names = &call.arguments[2..];
     let deleted = call
         .server
         .data
@@ -95,7 +99,8 @@ pub(super) fn hstrlen(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn hincrby(call: &mut Call<'_>) -> CommandResult {
-    let (key, name) = (&call.arguments[1], &call.arguments[2]);
+    let key = &call.arguments[1];
+    let name = &call.arguments[2];
     let by = call.integer(3)?;
     let number = match call.server.data.hash(key, call.now_ms)?.get(name) {
         None => 0,

@@ -85,7 +85,8 @@ pub(super) fn flushall(call: &mut Call<'_>) -> CommandResult {
 
 /// `RENAME`, and `RENAMENX`, which keeps a key that has the new name.
 pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (&call.arguments[1], &call.arguments[2]);
+    let from = &call.arguments[1];
+    let to = &call.arguments[2];
     let keeps_other = call.name() == "renamenx";
     let data = &mut call.server.data;
     let Some(entry) = data.stored(from, call.now_ms).cloned() else {
@@ -111,8 +112,10 @@ pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
 
 /// `COPY FROM TO [DB 0] [REPLACE]`.
 pub(super) fn copy(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (&call.arguments[1], &call.arguments[2]);
-    let (mut replaces, mut place) = (false, 3);
+    let from = &call.arguments[1];
+    let to = &call.arguments[2];
+    let mut replaces = false;
+    let mut place = 3;
     while place < call.arguments.len() {
         if call.is(place, "REPLACE") {
             replaces = true;

@@ -61,7 +61,8 @@ impl End {
 }
 
 pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
-    let (key, items) = (&call.arguments[1], &call.arguments[2..]);
+    let key = &call.arguments[1];
+    let items = &call.arguments[2..];
     let end = End::of(call);
     let is_missing = call.server.data.list(key, call.now_ms)?.is_empty();
     if call.name().ends_with('x') && is_missing {
@@ -78,7 +79,8 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
-    let (key, end) = (&call.arguments[1], End::of(call));
+    let key = &call.arguments[1];
+    let end = End::of(call);
     if call.arguments.len() > 3 {
         return Err(wrong_arity(&call.name()));
     }
@@ -103,7 +105,8 @@ pub(super) fn llen(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn lrange(call: &mut Call<'_>) -> CommandResult {
-    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    let first = call.integer(2)?;
+    let last = call.integer(3)?;
     let list = call.server.data.list(&call.arguments[1], call.now_ms)?;
     now(bulks(list.range(range(list.len(), first, last))))
 }
@@ -135,7 +138,8 @@ pub(super) fn lset(call: &mut Call<'_>) -> CommandResult {
 
 /// Removes equal items: all of them, the first ones, or with a negative count the last ones.
 pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
-    let (key, item) = (&call.arguments[1], &call.arguments[3]);
+    let key = &call.arguments[1];
+    let item = &call.arguments[3];
     let wanted = call.integer(2)?;
     let most = match usize::try_from(wanted.unsigned_abs()) {
         Ok(0) | Err(_) => usize::MAX,
@@ -166,7 +170,8 @@ pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn ltrim(call: &mut Call<'_>) -> CommandResult {
     let key = &call.arguments[1];
-    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    let first = call.integer(2)?;
+    let last = call.integer(3)?;
     if call.server.data.list(key, call.now_ms)?.is_empty() {
         return now(Reply::OK);
     }
@@ -199,10 +204,8 @@ pub(super) fn linsert(call: &mut Call<'_>) -> CommandResult {
         return now(Reply::Integer(-1));
     };
     let length = call.server.data.edit_list(key, |items| {
-        let (head, tail) = (
-            list.iter().take(place + behind),
-            list.iter().skip(place + behind),
-        );
+        let head = list.iter().take(place + behind);
+        let tail = list.iter().skip(place + behind);
         *items = head.chain([item]).chain(tail).cloned().collect();
         items.len()
     })?;
@@ -212,7 +215,8 @@ pub(super) fn linsert(call: &mut Call<'_>) -> CommandResult {
 
 /// `LPOS KEY ITEM [RANK r] [COUNT n]`: the places of equal items.
 pub(super) fn lpos(call: &mut Call<'_>) -> CommandResult {
-    let (mut rank, mut count) = (1, None);
+    let mut rank = 1;
+    let mut count = None;
     for option in (3..call.arguments.len()).step_by(2) {
         if call.arguments.len() == option + 1 {
             return Err(syntax_error());
@@ -249,7 +253,8 @@ pub(super) fn lpos(call: &mut Call<'_>) -> CommandResult {
 
 /// `RPOPLPUSH`, `LMOVE` and their forms that wait: takes an item from one list and adds it to another.
 pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (&call.arguments[1], &call.arguments[2]);
+    let from = &call.arguments[1];
+    let to = &call.arguments[2];
     let (taken_at, added_at) = if call.name().ends_with("move") {
         (End::at(call, 3)?, End::at(call, 4)?)
     } else {

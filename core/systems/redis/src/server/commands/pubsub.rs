@@ -10,7 +10,8 @@ use crate::server::session::matches;
 use super::call::{Call, CommandResult, bulks, now, unknown_subcommand, wrong_arity};
 
 pub(super) fn publish(call: &mut Call<'_>) -> CommandResult {
-    let (channel, message) = (&call.arguments[1], &call.arguments[2]);
+    let channel = &call.arguments[1];
+    let message = &call.arguments[2];
     let count = call.server.publish(channel, message, call.effects);
     if !call.server.is_replica() {
         call.server.feed(call.arguments.to_vec());

@@ -96,7 +96,8 @@ impl Call<'_> {
             return;
         };
         if command.name == "publish" {
-            let (channel, message) = (&self.arguments[1], &self.arguments[2]);
+            let channel = &self.arguments[1];
+            let message = &self.arguments[2];
             self.server.publish(channel, message, self.effects);
         } else if command.is_write {
             let _same_as_at_the_primary = (command.run)(self);

@@ -84,7 +84,8 @@ impl Options {
 pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
     let options = Options::parse(call)?;
     if !options.by_score {
-        let (first, last) = (call.integer(2)?, call.integer(3)?);
+        let first = call.integer(2)?;
+        let last = call.integer(3)?;
         let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
         let places = range(members.len(), first, last);
         let part = in_order(&members, options.is_reversed)
@@ -92,7 +93,8 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
             .skip(places.start);
         return now(listed(part, options.with_scores));
     }
-    let (first, last) = (&call.arguments[2], &call.arguments[3]);
+    let first = &call.arguments[2];
+    let last = &call.arguments[3];
     // From the highest score down, the first end is the higher one.
     let (low, high) = if options.is_reversed {
         (Bound::parse(last)?, Bound::parse(first)?)
@@ -134,7 +136,8 @@ pub(super) fn zremrangebyscore(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn zremrangebyrank(call: &mut Call<'_>) -> CommandResult {
-    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    let first = call.integer(2)?;
+    let last = call.integer(3)?;
     let members = call.server.data.scores(&call.arguments[1], call.now_ms)?;
     let places = range(members.len(), first, last);
     remove(

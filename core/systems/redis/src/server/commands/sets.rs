@@ -18,7 +18,8 @@ pub(super) fn listed(set: &Set) -> Vec<Bytes> {
 }
 
 pub(super) fn sadd(call: &mut Call<'_>) -> CommandResult {
-    let (key, added) = (&call.arguments[1], &call.arguments[2..]);
+    let key = &call.arguments[1];
+    let added = &call.arguments[2..];
     let new = call.server.data.edit_set(key, |members| {
         added
             .iter()
@@ -39,7 +40,8 @@ fn remove(call: &mut Call<'_>, key: &Bytes, removed: &[Bytes]) -> Result<usize, 
 }
 
 pub(super) fn srem(call: &mut Call<'_>) -> CommandResult {
-    let (key, members) = (&call.arguments[1], &call.arguments[2..]);
+    let key = &call.arguments[1];
+    let members = &call.arguments[2..];
     let removed = remove(call, key, members)?;
     if removed > 0 {
         call.edited("srem", key);

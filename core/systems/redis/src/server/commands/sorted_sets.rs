@@ -107,7 +107,9 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
         .map(|[score, member]| Some((parse_float(score)?, member)))
         .collect();
     let scores = parsed.ok_or_else(|| Reply::error("value is not a valid float"))?;
-    let (mut new, mut changed, mut sum) = (0, 0, None);
+    let mut new = 0;
+    let mut changed = 0;
+    let mut sum = None;
     call.server.data.edit_scores(key, |members| {
         for (given, member) in scores {
             let known = members.get(member).copied();
@@ -132,7 +134,8 @@ pub(super) fn zadd(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn zincrby(call: &mut Call<'_>) -> CommandResult {
-    let (key, member) = (&call.arguments[1], &call.arguments[3]);
+    let key = &call.arguments[1];
+    let member = &call.arguments[3];
     let by = call.float(2)?;
     let known = call
         .server
@@ -209,7 +212,8 @@ pub(super) fn zpop(call: &mut Call<'_>) -> CommandResult {
     if call.arguments.len() > 3 {
         return Err(syntax_error());
     }
-    let (key, name) = (&call.arguments[1], call.name());
+    let key = &call.arguments[1];
+    let name = call.name();
     let count = call.count(2)?.unwrap_or(1);
     let before = call.server.data.scores(key, call.now_ms)?;
     let taken: Vec<_> = in_order(&before, name != "zpopmin").take(count).collect();

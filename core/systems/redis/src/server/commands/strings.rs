@@ -101,7 +101,8 @@ fn store(call: &mut Call<'_>, key: &Bytes, value: &Bytes, expires_at_ms: Option<
 
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     let options = SetOptions::parse(call)?;
-    let (key, value) = (&call.arguments[1], &call.arguments[2]);
+    let key = &call.arguments[1];
+    let value = &call.arguments[2];
     let data = &call.server.data;
     let old = if options.returns_old {
         reply_of(data.string(key, call.now_ms)?)
@@ -127,7 +128,8 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn setnx(call: &mut Call<'_>) -> CommandResult {
-    let (key, value) = (&call.arguments[1], &call.arguments[2]);
+    let key = &call.arguments[1];
+    let value = &call.arguments[2];
     let is_new = call.server.data.stored(key, call.now_ms).is_none();
     if is_new {
         store(call, key, value, None);
@@ -137,7 +139,8 @@ pub(super) fn setnx(call: &mut Call<'_>) -> CommandResult {
 
 /// `SETEX` and `PSETEX`.
 pub(super) fn setex(call: &mut Call<'_>) -> CommandResult {
-    let (key, value) = (&call.arguments[1], &call.arguments[3]);
+    let key = &call.arguments[1];
+    let value = &call.arguments[3];
     let option = if call.name().starts_with('p') {
         "PX"
     } else {
@@ -150,7 +153,8 @@ pub(super) fn setex(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn getset(call: &mut Call<'_>) -> CommandResult {
-    let (key, value) = (&call.arguments[1], &call.arguments[2]);
+    let key = &call.arguments[1];
+    let value = &call.arguments[2];
     let old = reply_of(call.server.data.string(key, call.now_ms)?);
     store(call, key, value, None);
     now(old)
@@ -227,7 +231,8 @@ pub(super) fn getdel(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn append(call: &mut Call<'_>) -> CommandResult {
-    let (key, more) = (call.arguments[1].clone(), call.arguments[2].clone());
+    let key = call.arguments[1].clone();
+    let more = call.arguments[2].clone();
     let length = call.server.data.append(&key, &more, call.now_ms)?;
     call.changed_as_typed();
     call.notify("append", &key);

@@ -18,13 +18,15 @@ fn string(call: &Call<'_>) -> Result<Bytes, Reply> {
 }
 
 pub(super) fn getrange(call: &mut Call<'_>) -> CommandResult {
-    let (first, last) = (call.integer(2)?, call.integer(3)?);
+    let first = call.integer(2)?;
+    let last = call.integer(3)?;
     let text = string(call)?;
     now(Reply::Bulk(text.slice(range(text.len(), first, last))))
 }
 
 pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
-    let (key, part) = (&call.arguments[1], &call.arguments[3]);
+    let key = &call.arguments[1];
+    let part = &call.arguments[3];
     let offset =
         usize::try_from(call.integer(2)?).map_err(|_| Reply::error("offset is out of range"))?;
     let mut text = string(call)?.to_vec();

@@ -142,7 +142,8 @@ fn name_sets(meanings: &[Option<Meaning>]) -> Vec<Vec<usize>> {
             .filter(|exact| !exact.is_empty())
             .unwrap_or_else(|| of(kind, false))
     };
-    let (given, family) = (best(Kind::GivenName), best(Kind::FamilyName));
+    let given = best(Kind::GivenName);
+    let family = best(Kind::FamilyName);
     let other_half = best(Kind::Name)
         .first()
         .copied()

@@ -85,7 +85,8 @@ fn markdown(source: &Unwrapped) -> Vec<Record> {
 }
 
 fn records(source: &Unwrapped, delimiter: u8) -> Vec<Record> {
-    let (mut rows, mut index) = (Vec::new(), 0);
+    let mut rows = Vec::new();
+    let mut index = 0;
     for (raw, cells) in parse(&source.text, delimiter) {
         let own = raw.trim_start_matches('\n');
         let first = index + raw.len() - own.len();
@@ -112,7 +113,9 @@ fn parse(text: &str, delimiter: u8) -> Vec<(&str, Vec<String>)> {
         .has_headers(false)
         .flexible(true)
         .from_reader(text.as_bytes());
-    let (mut rows, mut row, mut start) = (Vec::new(), csv::StringRecord::new(), 0);
+    let mut rows = Vec::new();
+    let mut row = csv::StringRecord::new();
+    let mut start = 0;
     // There are no errors, because the text is UTF-8 and rows may have any length.
     while let Ok(true) = reader.read_record(&mut row) {
         let end = usize::try_from(reader.position().byte()).unwrap_or(text.len());
@@ -141,7 +144,9 @@ fn is_well_quoted(raw: &str, cells: &[String]) -> bool {
 
 /// Splits a line that was typed by hand. Quotation marks count only if they enclose a whole cell.
 fn split_loosely(line: &str, delimiter: u8) -> Vec<String> {
-    let (sign, mut cells, mut unread) = (char::from(delimiter), Vec::new(), Some(line));
+    let sign = char::from(delimiter);
+    let mut cells = Vec::new();
+    let mut unread = Some(line);
     while let Some(rest) = unread {
         let enclosed = rest
             .trim_start_matches(' ')

@@ -93,7 +93,8 @@ fn read_text(original: &str, overrides: &Overrides) -> Result<Roster, String> {
 }
 
 fn read_plain(text: &str, overrides: &Overrides) -> Result<Roster, String> {
-    let (source, is_table) = (Unwrapped::new(text), *overrides != Overrides::default());
+    let source = Unwrapped::new(text);
+    let is_table = *overrides != Overrides::default();
     match delimited::table(&source, is_table) {
         Some((rows, delimiter)) => Ok(Roster {
             delimiter,
@@ -205,7 +206,8 @@ fn single_column(rows: &[Record]) -> Option<String> {
     if !rows.iter().all(is_line) || !rows.iter().any(Record::has_work) {
         return None;
     }
-    let (mut text, mut line) = (String::new(), 1);
+    let mut text = String::new();
+    let mut line = 1;
     for row in rows {
         text.push_str(&"\n".repeat(row.line.saturating_sub(line)));
         text.push_str(&row.text(0).replace(['\n', '\r'], " "));

@@ -51,10 +51,8 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
             wording!("Students who have their own file or folder were named after it."),
         );
     }
-    let (files, mut unreadable) = (
-        Vec::from_iter(entries.iter().flat_map(Entry::files)),
-        0_usize,
-    );
+    let files = Vec::from_iter(entries.iter().flat_map(Entry::files));
+    let mut unreadable = 0_usize;
     for document in &files {
         if let Content::Unreadable(reason) = &document.content {
             unreadable += 1;
@@ -87,7 +85,8 @@ impl Reader<'_> {
     /// folders around them.
     fn add(&mut self, entries: &[Entry<'_>], is_whole: bool) -> Result<(), String> {
         let mut download = self.download(entries);
-        let (is_download, are_groups) = (!download.is_empty(), are_groups(entries));
+        let is_download = !download.is_empty();
+        let are_groups = are_groups(entries);
         let mut rest = entries
             .iter()
             .filter(|entry| !entry.links.is_empty() || entry.listing() == Listing::Nobody);
@@ -147,10 +146,8 @@ impl Reader<'_> {
     /// The students after whom a platform has named entries, by the position of the first. It makes an entry for each
     /// attempt, and several for a student who hands in both a text and a file.
     fn download(&mut self, entries: &[Entry<'_>]) -> BTreeMap<usize, Roster> {
-        let (mut students, mut places) = (
-            Vec::<(usize, Owner<'_>, Vec<Student>)>::new(),
-            BTreeMap::new(),
-        );
+        let mut students = Vec::<(usize, Owner<'_>, Vec<Student>)>::new();
+        let mut places = BTreeMap::new();
         for (at, entry) in entries.iter().enumerate() {
             let Some(owner) = platforms::owner(entry.name).filter(|_| entry.has_owner) else {
                 continue;

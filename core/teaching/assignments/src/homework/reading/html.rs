@@ -56,7 +56,8 @@ fn tag(part: &str) -> Option<(String, &str, &str)> {
 fn tokens(html: &str) -> Vec<Token<'_>> {
     let mut parts = html.split('<');
     let mut all = vec![Token::Text(decoded(parts.next().unwrap_or_default()))];
-    let (mut target, mut is_hidden) = (Vec::new(), false);
+    let mut target = Vec::new();
+    let mut is_hidden = false;
     let shown = |found: Vec<String>| {
         found
             .into_iter()
@@ -119,8 +120,11 @@ pub(super) fn text(html: &str) -> String {
 
 /// The outermost tables. A table within a cell counts as the text of that cell.
 pub(super) fn tables(html: &str) -> Vec<Rows> {
-    let (mut all, mut rows, mut row) = (Vec::new(), Rows::new(), Vec::<String>::new());
-    let (mut depth, mut column) = (0_usize, 0);
+    let mut all = Vec::new();
+    let mut rows = Rows::new();
+    let mut row = Vec::<String>::new();
+    let mut depth = 0_usize;
+    let mut column = 0;
     // The last tag closes a table that was copied without its end.
     for token in tokens(html)
         .into_iter()

@@ -18,9 +18,11 @@ pub(super) fn join(roster: &mut Roster) {
             .or_insert_with(|| student.identity.iter().map(String::is_empty).collect());
     }
     let matching = Matching::of(&identities, &|one, other| layouts[&one] == layouts[&other]);
-    let (doubts, rows) = (matching.doubts(), std::mem::take(&mut roster.students));
+    let doubts = matching.doubts();
+    let rows = std::mem::take(&mut roster.students);
     let has_list = (0..rows.len()).any(|row| matching.is_in_list(row));
-    let (mut unlisted, mut reported) = (Vec::new(), BTreeSet::new());
+    let mut unlisted = Vec::new();
+    let mut reported = BTreeSet::new();
     for first in (0..rows.len()).filter(|row| matching.rows_of(*row)[0] == *row) {
         let own = matching.rows_of(first);
         let in_list = own.iter().copied().find(|row| matching.is_in_list(*row));
@@ -32,7 +34,8 @@ pub(super) fn join(roster: &mut Roster) {
             .find(|row| !identities[*row].is_nameless())
             .unwrap_or(first);
         let mut student = merged(own.iter().map(|row| &rows[*row]).collect());
-        (student.line, student.name) = (rows[first].line, rows[named].name.clone());
+        student.line = rows[first].line;
+        student.name = rows[named].name.clone();
         student.may_be = doubts[first]
             .iter()
             .filter(|row| {

@@ -153,7 +153,8 @@ fn add_mails(lines: &[Line], roster: &mut Roster) -> Result<(), String> {
 
 /// Makes a student of each line, except that a link without a name joins the name on a neighbouring line.
 fn entries(all: &[Line]) -> Result<Roster, String> {
-    let (mut roster, mut lines) = (Roster::empty(), Vec::<&Line>::new());
+    let mut roster = Roster::empty();
+    let mut lines = Vec::<&Line>::new();
     for (index, line) in all.iter().enumerate() {
         let is_within_post = line.is_detail()
             && lines

@@ -75,10 +75,8 @@ impl<'a> Matching<'a> {
     }
 
     fn join(&mut self, one: usize, other: usize) {
-        let (kept, gone) = (
-            self.first[one].min(self.first[other]),
-            self.first[one].max(self.first[other]),
-        );
+        let kept = self.first[one].min(self.first[other]);
+        let gone = self.first[one].max(self.first[other]);
         for row in std::mem::take(&mut self.members[gone]) {
             self.first[row] = kept;
             self.members[kept].push(row);
@@ -136,7 +134,8 @@ impl<'a> Matching<'a> {
                     && !are_alike(&rows[one].name, &rows[other].name)
             });
             for (one, other) in pairs(&holders) {
-                let (own, theirs) = (&rows[one], &rows[other]);
+                let own = &rows[one];
+                let theirs = &rows[other];
                 let [Some(key), Some(same)] =
                     [own, theirs].map(|row| row.keys.iter().find(|key| key.value == value))
                 else {
@@ -182,9 +181,11 @@ impl<'a> Matching<'a> {
 
     /// The headings under which two sources disagree about several students of the same names.
     fn disagreements(&self) -> Vec<Scheme> {
-        let (mut once, mut again) = (Vec::new(), Vec::new());
+        let mut once = Vec::new();
+        let mut again = Vec::new();
         for named in self.sharing(&|row| vec![row.name.key()]).into_values() {
-            let (own, theirs) = (&self.rows[named[0]], &self.rows[named[named.len() - 1]]);
+            let own = &self.rows[named[0]];
+            let theirs = &self.rows[named[named.len() - 1]];
             for Key { scheme, .. } in own.keys.iter().filter(|key| {
                 own.source != theirs.source && matches!(key.scheme, Scheme::Column(_))
             }) {
@@ -257,7 +258,8 @@ impl<'a> Matching<'a> {
         for (shared, needs_names) in [(self.sharing(&logins), false), (self.sharing(&stems), true)]
         {
             for (one, other) in shared.values().flat_map(|rows| pairs(rows)) {
-                let (own, theirs) = (self.first[one], self.first[other]);
+                let own = self.first[one];
+                let theirs = self.first[other];
                 let is_open = || {
                     let have_work =
                         self.any(one, other, &|left, right| left.has_work && right.has_work);

@@ -100,10 +100,8 @@ pub fn date_of(entry: &str) -> Option<Date> {
 #[must_use]
 pub fn attachment(entry: &str) -> Option<(String, String)> {
     let found = owner(entry)?;
-    let (student, original) = (
-        Vec::from_iter(found.identity.into_iter().map(|(_, cell)| cell)).join("_"),
-        found.original?,
-    );
+    let student = Vec::from_iter(found.identity.into_iter().map(|(_, cell)| cell)).join("_");
+    let original = found.original?;
     let is_safe =
         |name: &str| !name.trim_matches('.').is_empty() && !name.contains(['/', '\\', ':']);
     (is_safe(&student) && is_safe(&original)).then_some((student, original))
@@ -259,7 +257,8 @@ fn blackboard_receipt(file: &str, text: &str) -> Option<OwnFile> {
 /// Reads a name from Brightspace, such as `101-2002 - Ada Brandt - Jan 5, 2026 900 AM`.
 fn brightspace(entry: &str) -> Option<Owner<'_>> {
     let (numbers, rest) = entry.split_once(" - ")?;
-    let ((id, folder), (name, end)) = (numbers.split_once('-')?, rest.split_once(" - ")?);
+    let (id, folder) = numbers.split_once('-')?;
+    let (name, end) = rest.split_once(" - ")?;
     let (written, original) = end.split_once(" - ").unwrap_or((end, end));
     (is_number(id) && is_number(folder)).then(|| Owner {
         name: name.to_owned(),
@@ -350,7 +349,8 @@ fn ilias(entry: &str) -> Option<Owner<'_>> {
     let is_name =
         |part: &&str| part.starts_with(|sign: char| sign.is_alphabetic() && !sign.is_lowercase());
     let count = parts[..parts.len() - 1].iter().rposition(is_name)? + 1;
-    let (name, login) = (parts[..count].join(" "), parts[count..].join("_"));
+    let name = parts[..count].join(" ");
+    let login = parts[count..].join("_");
     (count > 1 && !name.contains(char::is_numeric)).then(|| Owner {
         identity: vec![("File", entry.to_owned()), ("Login", login)],
         is_doubtful: true,

@@ -43,7 +43,8 @@ pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, Stri
     let dates = date::of_rows(&Vec::from_iter(
         all.iter().map(|row| row.filled().collect()),
     ));
-    let (mut with_names, mut with_links) = (BTreeSet::new(), BTreeSet::new());
+    let mut with_names = BTreeSet::new();
+    let mut with_links = BTreeSet::new();
     for (index, row) in all
         .iter()
         .enumerate()

@@ -36,7 +36,8 @@ pub(super) enum Listing {
 
 /// Arranges documents, whose paths agree before the byte `start`, in the order in which they come.
 pub(super) fn tree<'a>(documents: &[&'a Document], start: usize, depth: usize) -> Vec<Entry<'a>> {
-    let (mut groups, mut places) = (Vec::<(&str, Vec<&Document>)>::new(), BTreeMap::new());
+    let mut groups = Vec::<(&str, Vec<&Document>)>::new();
+    let mut places = BTreeMap::new();
     for document in documents
         .iter()
         .filter(|it| depth == 0 || it.path.len() > start)

@@ -179,7 +179,8 @@ pub(super) fn is_numeric(text: &str) -> bool {
 fn normalised(text: &str) -> String {
     let start = &text[..text.floor_char_boundary(MAX_HEADING_BYTES)];
     let main = start.split(['(', '（']).next().unwrap_or_default();
-    let (mut plain, mut previous) = (String::new(), ' ');
+    let mut plain = String::new();
+    let mut previous = ' ';
     for sign in main
         .chars()
         .filter(|sign| !('\u{300}'..='\u{36f}').contains(sign))

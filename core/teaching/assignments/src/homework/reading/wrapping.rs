@@ -25,10 +25,13 @@ pub(super) struct Unwrapped {
 impl Unwrapped {
     pub(super) fn new(original: &str) -> Self {
         let source = Self::from_quoted_printable(original);
-        let (whole, words) = (&source.text, links::words(&source.text));
+        let whole = &source.text;
+        let words = links::words(&source.text);
         let mut old_numbers = source.numbers.iter().copied();
         let mut numbers = Vec::from_iter(old_numbers.next());
-        let (mut text, mut copied, mut next) = (String::new(), 0, 0);
+        let mut text = String::new();
+        let mut copied = 0;
+        let mut next = 0;
         while let Some(first) = words.get(next) {
             if marks(&whole[first.clone()]) == 0 {
                 next += 1;
@@ -56,7 +59,8 @@ impl Unwrapped {
         let has_key =
             |text: &str, end: &str| KEYS.iter().any(|key| text.contains(&format!("{key}{end}")));
         let is_mail = has_key(&original.replace("=\n", ""), "3D");
-        let (mut text, mut numbers) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut numbers = Vec::new();
         let mut lines = (1..).zip(original.lines());
         while let Some((number, first)) = lines.next() {
             let mut line = first.to_owned();
@@ -132,9 +136,11 @@ fn intact_parameters(address: &str) -> usize {
 
 /// The words that could continue the address in the first one. They end before the next address, or where prose begins.
 fn candidates<'a>(text: &str, words: &'a [Range<usize>]) -> &'a [Range<usize>] {
-    let (mut seen, mut short_words) = (marks(&text[words[0].clone()]), 0);
+    let mut seen = marks(&text[words[0].clone()]);
+    let mut short_words = 0;
     let continues = |pair: &&[Range<usize>]| {
-        let (gap, word) = (&text[pair[0].end..pair[1].start], &text[pair[1].clone()]);
+        let gap = &text[pair[0].end..pair[1].start];
+        let word = &text[pair[1].clone()];
         let (line_end, indent) = gap.split_once('\n').unwrap_or((gap, ""));
         let is_break = line_end.chars().all(|sign| sign == ' ')
             && indent.chars().all(|sign| " \n>".contains(sign));
@@ -162,11 +168,13 @@ fn count_pieces(text: &str, words: &[Range<usize>]) -> usize {
     // A link does not end in the middle of a block of full lines.
     let can_end =
         |count: &usize| count + 3 > pieces.len() || pieces[*count].len() != pieces[count - 1].len();
-    let (mut count, mut best) = (1, intact(1));
+    let mut count = 1;
+    let mut best = intact(1);
     for end in (2..=pieces.len()).filter(can_end).take(MAX_ATTEMPTS) {
         let found = intact(end);
         if found > best {
-            (count, best) = (end, found);
+            count = end;
+            best = found;
         }
     }
     // No checksum covers the last parameters, or helps with a damaged link, so the rest is judged by its looks.

@@ -111,7 +111,8 @@ impl Said {
         if !reading.choices().is_empty() {
             return Err(refused(ambiguous(&reading.choices())));
         }
-        let (table, rows) = (reading.table(), reading.table().rows());
+        let table = reading.table();
+        let rows = reading.table().rows();
         let mut labels = table.nodes().zip(reading.labels());
         let is_displaced = labels.any(|(node, label)| {
             label

@@ -142,7 +142,8 @@ pub(super) fn without_grids(text: &str) -> Result<String, Wording> {
             && (line.contains(['|', '`']) || line.contains("--"))
     };
     let lines = Vec::from_iter(text.lines().filter(|line| !is_border(line)));
-    let (mut plain, mut at) = (Vec::new(), 0);
+    let mut plain = Vec::new();
+    let mut at = 0;
     while at < lines.len() {
         let Some((rows, count)) = grid(&lines[at..]) else {
             plain.push(without_bullet(lines[at]).to_owned());

@@ -46,7 +46,8 @@ fn begins_numbers(word: &str) -> bool {
 
 /// The text with a semicolon before and after a table that `logs` introduces.
 fn with_logs_apart(text: &str) -> String {
-    let (mut marked, mut is_in_logs) = (String::new(), false);
+    let mut marked = String::new();
+    let mut is_in_logs = false;
     for part in text.split_inclusive([' ', ';', '\n']) {
         let word = words(part).first().copied().unwrap_or_default();
         if is_one_of(word, "logs table") || is_in_logs && begins_numbers(word) {
@@ -99,14 +100,13 @@ fn gather(text: &str, naming: &Naming) -> Result<Said, Wording> {
     let has_timeouts = clauses
         .iter()
         .any(|clause| Timing::is_meant_by(clause) && words(clause).into_iter().any(is_number));
-    let (mut said, mut spoken) = (Said::default(), Vec::new());
+    let mut said = Said::default();
+    let mut spoken = Vec::new();
     for (place, &clause) in clauses.iter().enumerate() {
         let own = words(clause);
         let Some(first) = own.first() else { continue };
-        let (read, rest) = (
-            tokens(clause, naming),
-            clause[first.len()..].trim_start_matches([' ', ':', '=']),
-        );
+        let read = tokens(clause, naming);
+        let rest = clause[first.len()..].trim_start_matches([' ', ':', '=']);
         let has_numbers = own.iter().any(|word| begins_numbers(word));
         let is_bare = !first.starts_with(char::is_alphabetic)
             && !clause
@@ -257,7 +257,8 @@ impl Timing {
     /// # Errors
     /// The clause cannot be read.
     pub fn with_clause(&self, clause: &str) -> Result<Self, Wording> {
-        let (mut earlier, said) = (self.clone(), gather(clause, &Naming::default())?);
+        let mut earlier = self.clone();
+        let said = gather(clause, &Naming::default())?;
         // What the clause gives replaces what was given, and a timeout brings its node up.
         for (&node, row) in said
             .first

@@ -31,7 +31,9 @@ fn has_spaced_digits(clause: &str) -> bool {
 /// The clause with a point for each decimal comma. It is refused if a comma or a space may or may not be part of a number.
 pub(super) fn with_decimal_points(clause: &str) -> Result<String, Wording> {
     let is_numeric = |sign: char| sign.is_ascii_digit() || ",.".contains(sign);
-    let (mut plain, mut pairs, mut is_unclear) = (String::new(), 0, has_spaced_digits(clause));
+    let mut plain = String::new();
+    let mut pairs = 0;
+    let mut is_unclear = has_spaced_digits(clause);
     for piece in clause.split_inclusive(|sign| !is_numeric(sign)) {
         let digits = piece.trim_end_matches(|sign: char| !sign.is_ascii_digit());
         if let [left, right] = digits.split(',').collect::<Vec<_>>()[..]

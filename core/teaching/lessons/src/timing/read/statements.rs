@@ -64,7 +64,8 @@ impl Statement {
             Arrow, At, Between, Count, Cut, Dash, Delay, Down, Isolated, Node, RoundTrip, Then,
             Time,
         };
-        let (mut own, mut has_other_verb) = (Self::default(), false);
+        let mut own = Self::default();
+        let mut has_other_verb = false;
         loop {
             let has_subject =
                 !own.nodes.is_empty() || !own.links.is_empty() || own.group == Some(Token::Leader);
@@ -95,7 +96,8 @@ impl Statement {
                 [At(us), ..] => own.at_us = Some(us),
                 [Arrow | Dash | Between, ..] => return None,
                 [Token::Listed, ..] => {
-                    (*rest, own.topic) = (&rest[1..], Some(Token::Listed));
+                    *rest = &rest[1..];
+                    own.topic = Some(Token::Listed);
                     break;
                 }
                 [Cut | Down | Isolated, ..]
@@ -189,7 +191,9 @@ impl Said {
                 self.highest = self.highest.max(node.number().into());
             }
         }
-        let (mut rest, mut previous, mut has_then) = (&all[..], Statement::default(), false);
+        let mut rest = &all[..];
+        let mut previous = Statement::default();
+        let mut has_then = false;
         while !rest.is_empty() {
             let mut next = Statement::take(&mut rest, self)?;
             if next.topic == Some(Token::Then) {

@@ -86,7 +86,8 @@ pub(super) fn tokens(clause: &str, naming: &Naming) -> Result<Vec<Token>, Wordin
         .replace("<->", "-")
         .replace("->", ">");
     let all = words(&plain);
-    let (mut found, mut at) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut at = 0;
     let has_fault = all.iter().any(|word| {
         matches!(
             keyword(word),
@@ -137,10 +138,8 @@ fn ends_role(spot: Spot<'_>, naming: &Naming) -> bool {
 
 /// Reads `n1 leads`, `the leader n1` or `the leader`, and returns the place of its last word.
 fn push_leader(spot: Spot<'_>, naming: &Naming, found: &mut Vec<Token>) -> Option<usize> {
-    let (before, after) = (
-        spot.beyond(-1, "is was the current old ( : ="),
-        spot.beyond(1, "is was node server process ( : ="),
-    );
+    let before = spot.beyond(-1, "is was the current old ( : =");
+    let after = spot.beyond(1, "is was node server process ( : =");
     let (node, last) = match (naming.node(before), naming.node(after)) {
         (Some(node), _) => {
             found.pop();

@@ -28,7 +28,8 @@ pub(super) fn ambiguous(readings: &[String]) -> Wording {
 
 /// Splits a text into names, numbers and single signs.
 pub(super) fn words(text: &str) -> Vec<&str> {
-    let (mut found, mut rest) = (Vec::new(), text.trim_start());
+    let mut found = Vec::new();
+    let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
         let ends = |sign: char| match first {
             '0'..='9' | '.' => !sign.is_ascii_digit() && sign != '.',
@@ -145,7 +146,9 @@ impl Naming {
 
     /// A part of a table with n1, n2 and so on for its names, so that they mean the same nodes as in the other parts.
     pub(super) fn in_table(&self, text: &str, is_setting: bool) -> Result<String, Wording> {
-        let (all, mut rest, mut plain) = (words(text), text, String::new());
+        let all = words(text);
+        let mut rest = text;
+        let mut plain = String::new();
         for (at, word) in all.iter().enumerate() {
             let spot = Spot { all: &all, at };
             let node = self

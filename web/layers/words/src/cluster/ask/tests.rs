@@ -35,7 +35,8 @@ impl Cluster {
     }
 
     fn at(&self, node: NodeId) -> Asked<'_> {
-        let (setup, frame) = (self.console.run().setup(), self.console.run().frame());
+        let setup = self.console.run().setup();
+        let frame = self.console.run().frame();
         Asked {
             setup,
             frame,
@@ -129,7 +130,8 @@ fn no_other_node_answers_a_local_read() {
 fn writes_at_one_moment_are_all_sent_with_values_of_their_own() {
     for system in systems::all() {
         let mut cluster = Cluster::new(system);
-        let (node, mut values) = (cluster.leader, Vec::new());
+        let node = cluster.leader;
+        let mut values = Vec::new();
         for _ in 0..13 {
             let value = fresh_values(cluster.console.run()).next().unwrap();
             let line = cluster.at(node).write(cluster.key, &value).unwrap();
@@ -254,16 +256,15 @@ fn text_is_stored_read_and_deleted_as_it_is_typed() {
 fn proposals_fill_three_shelves_and_leave_the_books_of_the_user_alone() {
     for system in systems::all() {
         let mut cluster = Cluster::new(system);
-        let (node, mut shelves) = (cluster.leader, String::new());
+        let node = cluster.leader;
+        let mut shelves = String::new();
         for round in 0..7 {
             if round == 3 {
                 cluster.write(node, "The Hobbit");
             }
             let run = cluster.console.run();
-            let (key, book) = (
-                next_shelf(run, |_| false),
-                fresh_values(run).next().unwrap(),
-            );
+            let key = next_shelf(run, |_| false);
+            let book = fresh_values(run).next().unwrap();
             cluster.run(node, &cluster.at(node).write(&key, &book).unwrap());
             shelves.extend(key.chars().last());
         }
@@ -276,7 +277,8 @@ fn the_no_op_of_a_new_leader_is_nothing_to_delete() {
     let mut run = glassraft_run::Run::new(Setup::default(), 7).unwrap();
     let mut had_unapplied_entry = false;
     while run.step_until(3_000_000).is_some() {
-        let (setup, frame) = (run.setup(), run.frame());
+        let setup = run.setup();
+        let frame = run.frame();
         if let Some(node) = frame.leader() {
             had_unapplied_entry |= node.last_index() > node.applied_index();
             let asked = Asked { setup, frame, node };

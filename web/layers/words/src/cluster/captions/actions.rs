@@ -203,10 +203,8 @@ pub(crate) fn several(
         Action::Link { from, to, .. } => Some((from, to)),
         _ => None,
     }));
-    let (first, is_everywhere) = (
-        single(Rc::clone(&all[0])),
-        links.len() == nodes * (nodes - 1),
-    );
+    let first = single(Rc::clone(&all[0]));
+    let is_everywhere = links.len() == nodes * (nodes - 1);
     match *all[0] {
         Action::Link {
             change: LinkChange::Latency(latency),

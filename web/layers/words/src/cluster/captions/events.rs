@@ -11,7 +11,8 @@ use crate::texts::{Phrase, Voice, events, list, messages, phrase};
 
 /// A message that was sent, to one node or to several.
 pub(crate) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
-    let (from, to) = (packet.from, list(to.iter().copied()));
+    let from = packet.from;
+    let to = list(to.iter().copied());
     let message = with_article(voice, packet);
     phrase!(events::Sent, from, to, message)
 }
@@ -20,7 +21,9 @@ pub(crate) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
 pub(crate) fn routine(voice: Voice, event: &EventKind) -> Phrase {
     match event {
         EventKind::Delivered { packet, .. } => {
-            let (from, to, message) = (packet.from, packet.to, with_article(voice, packet));
+            let from = packet.from;
+            let to = packet.to;
+            let message = with_article(voice, packet);
             phrase!(events::Received, from, to, message)
         }
         EventKind::Rerouted { to, arrives_at, .. } => match arrives_at {

@@ -37,11 +37,15 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
             first,
         } => Some(phrase!(raft_rules::Compacts, node, index = snapshot, first)),
         Sentence::MessageSent { packet, to } => {
-            let (from, to, message) = (packet.from, list(to.iter().copied()), message(packet)?);
+            let from = packet.from;
+            let to = list(to.iter().copied());
+            let message = message(packet)?;
             Some(phrase!(events::Sent, from, to, message))
         }
         Sentence::Routine(EventKind::Delivered { packet, .. }) => {
-            let (from, to, message) = (packet.from, packet.to, message(packet)?);
+            let from = packet.from;
+            let to = packet.to;
+            let message = message(packet)?;
             Some(phrase!(events::Received, from, to, message))
         }
         Sentence::Routine(EventKind::Node {

@@ -78,7 +78,8 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             kind,
             reason,
         } => {
-            let (kind, reason) = (message(voice, *kind), Argument::Choice(reason.name()));
+            let kind = message(voice, *kind);
+            let reason = Argument::Choice(reason.name());
             phrase!(
                 sentences::MessageLost,
                 voice,

@@ -34,7 +34,8 @@ pub fn caption(voice: Voice, setup: &Setup, stop: &Stop) -> Phrase {
     reason = "it is a table with a row for each highlight"
 )]
 pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlight) -> Phrase {
-    let (node, term) = (stop.node(), stop.is.term);
+    let node = stop.node();
+    let term = stop.is.term;
     let named = |subject: &Subject| {
         keyed_writes::writes(
             names::entry(voice, subject),
@@ -242,7 +243,8 @@ pub(crate) fn refused(write: &RefusedWrite, entry: Phrase) -> Phrase {
 }
 
 fn votes_of(voice: Voice, stop: &Stop, votes: Option<Tally>) -> Phrase {
-    let (node, term) = (stop.node(), stop.is.term);
+    let node = stop.node();
+    let term = stop.is.term;
     match votes.map(|tally| (tally.count, tally.of, tally.majority())) {
         None => stops::has_won(node),
         Some((count, of, needed)) if count < needed => {
@@ -253,9 +255,11 @@ fn votes_of(voice: Voice, stop: &Stop, votes: Option<Tally>) -> Phrase {
 }
 
 fn majority(stop: &Stop, changed: &[NodeId]) -> Phrase {
-    let (node, nodes) = (stop.node(), list(changed.iter().copied()));
+    let node = stop.node();
+    let nodes = list(changed.iter().copied());
     let [earlier, voters] = [&stop.was, &stop.is].map(|state| state.configuration.voters.len());
-    let (before, needed) = (earlier / 2 + 1, voters / 2 + 1);
+    let before = earlier / 2 + 1;
+    let needed = voters / 2 + 1;
     if voters > earlier {
         phrase!(
             stops::MoreVoters,
@@ -280,7 +284,8 @@ fn majority(stop: &Stop, changed: &[NodeId]) -> Phrase {
 }
 
 fn read(stop: &Stop, step: &ReadStep) -> Phrase {
-    let (node, configuration) = (stop.node(), &stop.was.configuration);
+    let node = stop.node();
+    let configuration = &stop.was.configuration;
     match step {
         ReadStep::Local => stops::reads_locally(node),
         ReadStep::Logged => stops::read_is_logged().into(),
@@ -293,10 +298,8 @@ fn read(stop: &Stop, step: &ReadStep) -> Phrase {
             is_majority,
             ..
         } => {
-            let (arrival, tally) = (
-                phrase!(stops::Confirms, from, node),
-                Tally::of(&configuration.voters, |voter| by.contains(&voter)),
-            );
+            let arrival = phrase!(stops::Confirms, from, node);
+            let tally = Tally::of(&configuration.voters, |voter| by.contains(&voter));
             if *is_majority {
                 arrival.then(stops::most_confirm(node))
             } else if configuration.outgoing.is_empty() {
@@ -344,12 +347,11 @@ pub(crate) fn found(voice: Voice, reading: &ReadResult) -> Phrase {
 }
 
 fn verdict(voice: Voice, tally: &Count, named: impl Fn(&Subject) -> Phrase) -> Phrase {
-    let (node, entry) = (tally.leader, named(&tally.subject));
+    let node = tally.leader;
+    let entry = named(&tally.subject);
     let count = tally.counted.len();
-    let (of, others) = (
-        count + tally.missing.len(),
-        list(tally.missing.iter().copied()),
-    );
+    let of = count + tally.missing.len();
+    let others = list(tally.missing.iter().copied());
     let needed = of / 2 + 1;
     let told = match tally.verdict {
         Verdict::Late => phrase!(stops::Late, voice, node, entry),

@@ -26,7 +26,8 @@ pub fn heading(topic: &Topic) -> Phrase {
 }
 
 pub fn line(voice: Voice, system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
-    let (nodes, count) = (list(line.nodes.iter().copied()), line.nodes.len());
+    let nodes = list(line.nodes.iter().copied());
+    let count = line.nodes.len();
     let (subject, kubectl) = match topic {
         Topic::Write(subject, command) => (Some(subject), command.as_deref()),
         Topic::Members(subject) => (Some(subject), None),

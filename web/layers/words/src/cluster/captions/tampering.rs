@@ -22,7 +22,9 @@ pub(crate) fn tampered(
         effect,
     }: &Tampered,
 ) -> Phrase {
-    let (from, to, kind) = (packet.from, packet.to, kind_of(packet));
+    let from = packet.from;
+    let to = packet.to;
+    let kind = kind_of(packet);
     let message = if *is_copy {
         phrase!(outcomes::Duplicate, from, kind)
     } else {

@@ -46,7 +46,8 @@ pub fn split_at_terms(text: &str) -> Vec<(&str, Option<Mark>)> {
             .iter()
             .flat_map(|(mark, forms)| forms().split(", ").map(|form| (form, *mark))),
     );
-    let (mut pieces, mut done) = (Vec::new(), 0);
+    let mut pieces = Vec::new();
+    let mut done = 0;
     for (start, _) in text.char_indices() {
         if start < done || !is_word_boundary(text, start) {
             continue;

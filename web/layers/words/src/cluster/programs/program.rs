@@ -14,11 +14,13 @@ pub fn message_event(sentence: &Sentence, kind: &str) -> Option<Phrase> {
     let message = code(kind);
     match sentence {
         Sentence::MessageSent { packet, to } => {
-            let (from, to) = (packet.from, list(to.iter().copied()));
+            let from = packet.from;
+            let to = list(to.iter().copied());
             Some(phrase!(events::Sent, from, to, message))
         }
         Sentence::Routine(EventKind::Delivered { packet, .. }) => {
-            let (from, to) = (packet.from, packet.to);
+            let from = packet.from;
+            let to = packet.to;
             Some(phrase!(events::Received, from, to, message))
         }
         _ => None,

@@ -37,7 +37,8 @@ pub fn not_repeated(reason: &str) -> Phrase {
 
 /// What the clients have seen, as the sentence above the view.
 pub fn headline(lost: &LostWrite) -> Phrase {
-    let (reader, writer) = (client(lost.reader), client(lost.writer));
+    let reader = client(lost.reader);
+    let writer = client(lost.writer);
     let written = value(&lost.written);
     match &lost.read {
         Some(read) => phrase!(
@@ -92,7 +93,8 @@ pub fn moment(what: &What) -> Option<Phrase> {
             client: by,
             value: read,
         } => {
-            let (client, node) = (client(*by), by.node);
+            let client = client(*by);
+            let node = by.node;
             match read {
                 Some(read) => phrase!(violation::Reads, client, value = value(read), node),
                 None => phrase!(violation::FindsNothing, client, node),

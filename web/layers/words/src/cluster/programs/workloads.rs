@@ -12,7 +12,8 @@ use crate::texts::numbers::{decimal, grouped, seconds};
 use crate::texts::{Argument, Phrase, Piece, phrase, workloads};
 
 pub(crate) fn service(node: NodeId, call: &ServiceMessage) -> Phrase {
-    let (service, line) = (call.service.name(), MessageLine::parse(&call.line));
+    let service = call.service.name();
+    let line = MessageLine::parse(&call.line);
     let message = code(line.as_ref().map_or("", |known| &known.body.kind));
     if call.is_reply {
         phrase!(workloads::ServiceAnswers, service, node, message)
@@ -80,7 +81,8 @@ pub fn transaction(place: usize) -> Piece {
 
 /// Why the transaction at one place of a cycle precedes that at another.
 pub fn dependency(why: Dependency, from: usize, to: usize) -> Phrase {
-    let (one, other) = (transaction(from), transaction(to));
+    let one = transaction(from);
+    let other = transaction(to);
     let strong = |number: i64| Piece::Strong(number.to_string());
     match why {
         Dependency::WriteWrite { key, first, second } => phrase!(

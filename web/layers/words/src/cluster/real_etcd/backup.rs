@@ -24,12 +24,14 @@ pub fn title(shown: &Backup) -> Phrase {
 
 /// The notes on a backup: its sizes, and how the simulated cluster differs from it.
 pub fn notes(shown: &Backup) -> String {
-    let (outline, fit) = (&shown.outline, shown.fit);
+    let outline = &shown.outline;
+    let fit = shown.fit;
     let compaction = match outline.compacted {
         Some(revision) => backup::compacted(grouped(revision.unsigned_abs())).text(),
         None => backup::never_compacted().to_owned(),
     };
-    let (file, data) = (size(outline.file_bytes), size(outline.usage.bytes));
+    let file = size(outline.file_bytes);
+    let data = size(outline.usage.bytes);
     let mut all = vec![phrase!(backup::Sizes, file, data).text(), compaction];
     for alarm in &outline.alarms {
         all.push(backup::alarm(alarm).text());
@@ -49,7 +51,8 @@ pub fn notes(shown: &Backup) -> String {
 
 /// Why the file is larger than its keys, and why etcd would refuse to restore it.
 fn file_notes(shown: &Backup) -> [Option<String>; 6] {
-    let (outline, storage) = (&shown.outline, shown.storage());
+    let outline = &shown.outline;
+    let storage = shown.storage();
     let notable =
         |bytes| (bytes >= NOTABLE_BYTES.max(outline.file_bytes / 10)).then(|| size(bytes));
     [

@@ -20,7 +20,8 @@ pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
     let descriptions = changed
         .iter()
         .map(|it| Phrase::from(told(&it.description())));
-    let (node, members) = (step.node, &step.after.configuration);
+    let node = step.node;
+    let members = &step.after.configuration;
     let is_ruled = |ruling| step.rulings.contains(&ruling);
     let sentences = [
         reaction(step),
@@ -54,7 +55,8 @@ pub(super) fn skips(changes: RuleChanges, rule: Rule) -> bool {
 
 /// How the node has dealt with a message.
 fn reaction(step: &RaftStep) -> Option<Phrase> {
-    let (node, packet) = (step.node, step.received()?.packet);
+    let node = step.node;
+    let packet = step.received()?.packet;
     if step.after.role().is_none() && !step.before.machine.disk_full && !is_interrupted(step) {
         return Some(rule_changes::halts(node));
     }
@@ -62,7 +64,8 @@ fn reaction(step: &RaftStep) -> Option<Phrase> {
     if is_silent && (&step.before, &step.progress_before) == (&step.after, &step.progress_after) {
         return Some(phrase!(rule_changes::Ignores, node, from = packet.from));
     }
-    let (from, agrees) = (packet.from, !step.reply()?.packet.reject);
+    let from = packet.from;
+    let agrees = !step.reply()?.packet.reject;
     Some(match packet.kind {
         MessageKind::VoteRequest if agrees => {
             phrase!(
@@ -86,7 +89,8 @@ fn is_interrupted(step: &RaftStep) -> bool {
 }
 
 fn snapshot(step: &RaftStep) -> Option<Phrase> {
-    let (node, index) = (step.node, step.after.snapshot_index);
+    let node = step.node;
+    let index = step.after.snapshot_index;
     if is_interrupted(step) {
         return Some(rule_changes::interrupted(node));
     }
@@ -96,8 +100,12 @@ fn snapshot(step: &RaftStep) -> Option<Phrase> {
 
 /// The most important thing that the step has changed.
 fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Phrase> {
-    let (node, before, after, term) = (step.node, &step.before, &step.after, step.after.term);
-    let (was_last, last) = (before.last_index(), after.last_index());
+    let node = step.node;
+    let before = &step.before;
+    let after = &step.after;
+    let term = step.after.term;
+    let was_last = before.last_index();
+    let last = after.last_index();
     let differs = (after.first_index..=was_last.max(last))
         .find(|index| before.entry(*index) != after.entry(*index));
     let is_new = (before.role(), before.term) != (after.role(), term);
@@ -144,7 +152,8 @@ fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Phrase> {
 }
 
 fn values(step: &RaftStep) -> Vec<String> {
-    let (before, after) = (&step.before, &step.after);
+    let before = &step.before;
+    let after = &step.after;
     let vote = (before.vote != after.vote).then(|| {
         format!(
             "votedFor {} → {}",
@@ -153,7 +162,8 @@ fn values(step: &RaftStep) -> Vec<String> {
         )
     });
     let matched = step.progress_after.iter().filter_map(|now| {
-        let (peer, earlier) = (now.peer(), step.progress(now.peer()).0?);
+        let peer = now.peer();
+        let earlier = step.progress(now.peer()).0?;
         change(
             &format!("matchIndex[{peer}]"),
             earlier.match_index(),

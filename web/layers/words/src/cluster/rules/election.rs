@@ -30,7 +30,9 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     };
     walk.decide(rule, [format!("leaderId {leader}")]);
     walk.departs(raft_rules::note_lease());
-    let (node, from, name) = (walk.node, packet.from, message_fields::name(packet.kind)?);
+    let node = walk.node;
+    let from = packet.from;
+    let name = message_fields::name(packet.kind)?;
     Some(if leader == node {
         phrase!(raft_rules::IgnoresAsLeader, node, from, name)
     } else {
@@ -41,8 +43,11 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
 /// A request for a vote or a pre-vote whose term is not earlier than the node's.
 pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let is_granted = !walk.step.reply()?.packet.reject;
-    let (node, from, term) = (walk.node, packet.from, u64::from(packet.term));
-    let (pre, current) = (packet.kind == MessageKind::PreVoteRequest, walk.before.term);
+    let node = walk.node;
+    let term = u64::from(packet.term);
+    let from = packet.from;
+    let pre = packet.kind == MessageKind::PreVoteRequest;
+    let current = walk.before.term;
     let refuses = phrase!(raft_rules::Refuses, pre, node, from);
     commit_by_vote(walk);
     if pre {
@@ -142,7 +147,9 @@ fn commit_by_vote(walk: &mut Walk<'_>) {
 
 /// A vote, a pre-vote or the refusal of one (`step_candidate` and `poll` of the raft crate).
 pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
-    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    let node = walk.node;
+    let from = packet.from;
+    let term = walk.after.term;
     let pre = packet.kind == MessageKind::PreVoteResponse;
     let asking = if pre {
         Role::PreCandidate
@@ -189,7 +196,9 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
 /// Explains the response to a pre-vote. No number is shown: a node can ask again in the same term, and a frame does not tell those rounds
 /// apart.
 fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
-    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    let node = walk.node;
+    let from = packet.from;
+    let term = walk.after.term;
     walk.decide(Rule::AskFirst, [format!("voteGranted {}", !packet.reject)]);
     walk.departs(raft_rules::note_pre_vote());
     if term > walk.before.term {
@@ -223,7 +232,8 @@ fn take_office(walk: &mut Walk<'_>) {
     let mut peers = walk.step.progress_after.iter();
     let follower = peers.find(|progress| progress.peer() != walk.node);
     let values = follower.map(|progress| {
-        let (next, matched) = (progress.next_index(), progress.match_index());
+        let next = progress.next_index();
+        let matched = progress.match_index();
         [
             format!("nextIndex[] {next}"),
             format!("matchIndex[] {matched}"),
@@ -248,7 +258,9 @@ fn campaign(walk: &mut Walk<'_>) {
 
 /// Explains what a node does when the leader has sent it `TimeoutNow`.
 pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
-    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    let node = walk.node;
+    let from = packet.from;
+    let term = walk.after.term;
     (term > u64::from(packet.term)).then_some(())?;
     walk.pass(Rule::Transfer, []);
     campaign(walk);
@@ -258,7 +270,9 @@ pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
 
 /// What a node that does not lead does by itself, or because the user tells it to.
 pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (node, term, trigger) = (walk.node, walk.after.term, &walk.step.trigger);
+    let node = walk.node;
+    let term = walk.after.term;
+    let trigger = &walk.step.trigger;
     let has_timed_out = matches!(trigger, RaftTrigger::Timeout(TimerKind::Election));
     if has_timed_out {
         let is_retry = walk.before.role() == Some(Role::Candidate);

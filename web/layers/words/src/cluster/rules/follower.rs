@@ -23,7 +23,9 @@ pub(super) fn concede(walk: &mut Walk<'_>, packet: &Packet) {
 pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let reply = *walk.step.reply()?;
     concede(walk, packet);
-    let (node, index, commit) = (walk.node, u64::from(packet.index), walk.before.commit);
+    let node = walk.node;
+    let index = u64::from(packet.index);
+    let commit = walk.before.commit;
     if index < commit && !walk.is_paper() {
         let below = format!("prevLogIndex {index} < commitIndex {commit}");
         walk.decide(Rule::CommittedPrefix, [below]);
@@ -62,8 +64,10 @@ fn skips_covered(walk: &mut Walk<'_>, index: u64) -> bool {
 }
 
 fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
-    let (index, term) = (u64::from(packet.index), packet.log_term);
-    let (node, last) = (walk.node, walk.before.last_index());
+    let index = u64::from(packet.index);
+    let term = packet.log_term;
+    let node = walk.node;
+    let last = walk.before.last_index();
     if skips_covered(walk, index) {
         return whole_paper::contradicts_snapshot(node);
     }
@@ -88,8 +92,10 @@ fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
 
 /// Explains how a follower accepts a request whose last entry has the index `last_new`.
 fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
-    let (node, from) = (walk.node, packet.from);
-    let (index, term) = (u64::from(packet.index), packet.log_term);
+    let node = walk.node;
+    let from = packet.from;
+    let index = u64::from(packet.index);
+    let term = packet.log_term;
     let matches = match term {
         // No entry has this term: the request starts at the beginning of the log.
         0 => format!("prevLogIndex {index}"),
@@ -99,7 +105,8 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
         walk.decide(Rule::LogMatch, [matches]);
     }
     let stored = (last_new > index).then(|| store(walk, packet, last_new));
-    let (leader_commit, commit) = (u64::from(packet.commit), walk.before.commit);
+    let leader_commit = u64::from(packet.commit);
+    let commit = walk.before.commit;
     let raised = change("commitIndex", commit, walk.after.commit);
     let limit = if leader_commit > commit {
         let lower = leader_commit.min(last_new);
@@ -117,7 +124,8 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
         }
         None if walk.before.role() == Some(Role::Leader) => {
             walk.deciding = Some(Rule::NewerTerm);
-            let (later, current) = (packet.term, walk.before.term);
+            let later = packet.term;
+            let current = walk.before.term;
             phrase!(raft_rules::StepsDown, node, from, term = later, current)
         }
         None => phrase!(raft_rules::AcceptsEmpty, node, from, index),
@@ -126,12 +134,16 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
 
 /// Explains how a follower stores the entries of a request. A conflict shows as an entry that has replaced one of another term.
 fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
-    let (before, after) = (walk.before, walk.after);
-    let (node, from, last) = (walk.node, packet.from, before.last_index());
+    let before = walk.before;
+    let after = walk.after;
+    let node = walk.node;
+    let from = packet.from;
+    let last = before.last_index();
     let first = u64::from(packet.index) + 1;
     let overlap = first..=last_new.min(last);
     let conflict = walk.step.written.iter().find_map(|entry| {
-        let (index, term) = (entry.index(), entry.term());
+        let index = entry.index();
+        let term = entry.term();
         let own = before.term_at(index)?;
         (own != term).then_some((index, own, term))
     });
@@ -165,16 +177,20 @@ fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
 
 fn learns_commit(walk: &Walk<'_>, packet: &Packet) -> Phrase {
     let entries = named_entries(walk.after, &(walk.before.commit + 1..=walk.after.commit));
-    let (node, from) = (walk.node, packet.from);
+    let node = walk.node;
+    let from = packet.from;
     phrase!(raft_rules::LearnsCommit, node, from, entries)
 }
 
 /// Explains how a follower handles a heartbeat (`handle_heartbeat` of the raft crate).
 pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
-    let (node, from, term) = (walk.node, packet.from, packet.term);
+    let node = walk.node;
+    let from = packet.from;
+    let term = packet.term;
     (walk.after.leader == Some(from)).then_some(())?;
     concede(walk, packet);
-    let (commit, own) = (u64::from(packet.commit), walk.before.commit);
+    let commit = u64::from(packet.commit);
+    let own = walk.before.commit;
     let raised = change("commitIndex", own, walk.after.commit);
     let has_committed = raised.is_some();
     let compared = compare(("commit", commit), ("commitIndex", own));
@@ -205,9 +221,13 @@ pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase>
 pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let acknowledged = u64::from(walk.step.reply()?.packet.index);
     concede(walk, packet);
-    let (node, from, before) = (walk.node, packet.from, walk.before);
-    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
-    let (commit, last) = (before.commit, before.last_index());
+    let node = walk.node;
+    let from = packet.from;
+    let before = walk.before;
+    let index = u64::from(packet.index);
+    let term = u64::from(packet.log_term);
+    let commit = before.commit;
+    let last = before.last_index();
     if index < commit {
         let below = format!("lastIncludedIndex {index} < commitIndex {commit}");
         walk.decide(Rule::OldSnapshot, [below]);

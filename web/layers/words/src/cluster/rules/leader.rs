@@ -14,7 +14,9 @@ use super::state::both_majorities;
 /// Explains how a leader handles a follower's reply (`handle_append_response` of the raft crate).
 pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
-    let (node, from, index) = (walk.node, packet.from, u64::from(packet.index));
+    let node = walk.node;
+    let index = u64::from(packet.index);
+    let from = packet.from;
     // A snapshot is refused only because of its term, so the refused snapshot was sent in an earlier term.
     let is_obsolete = walk.is_paper() && packet.reject && answers_snapshot(packet);
     let (false, (Some(before), after)) = (is_obsolete, walk.step.progress(from)) else {
@@ -67,8 +69,11 @@ fn back_up(
     hint: Option<u32>,
     [before, after]: [PeerProgress; 2],
 ) -> Option<Phrase> {
-    let (node, from, index) = (walk.node, packet.from, u64::from(packet.index));
-    let (next, matched) = (before.next_index(), before.match_index());
+    let node = walk.node;
+    let index = u64::from(packet.index);
+    let from = packet.from;
+    let next = before.next_index();
+    let matched = before.match_index();
     let was_pipelining = before.state() == ProgressState::Replicate;
     if before == after {
         let obsolete = if was_pipelining {
@@ -108,7 +113,8 @@ fn back_up(
 
 /// Replaces a sentence about a message that cannot leave yet, because the leader's disk has stalled.
 fn held_back(walk: &Walk<'_>, to: NodeId) -> Option<Phrase> {
-    let (node, step) = (walk.node, walk.step);
+    let node = walk.node;
+    let step = walk.step;
     let is_held = step.sent.is_empty() && step.waiting.iter().any(|it| it.packet.to == to);
     is_held.then(|| phrase!(raft_rules::HoldsBack, node, to))
 }
@@ -145,13 +151,16 @@ fn of_majority(indexes: &[u64]) -> u64 {
 /// Explains whether a leader commits after one matchIndex has risen (`maybe_commit` of the raft crate). `None` if no new entry is on a
 /// majority.
 fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> {
-    let (node, step, current) = (walk.node, walk.step, walk.before.term);
+    let node = walk.node;
+    let step = walk.step;
+    let current = walk.before.term;
     let matched = |voter: NodeId| match step.progress(voter) {
         _ if voter == peer => raised,
         (before, _) => before.map_or(0, |progress| progress.match_index()),
     };
     both_majorities(walk);
-    let (mut index, mut values) = (u64::MAX, Vec::new());
+    let mut index = u64::MAX;
+    let mut values = Vec::new();
     for (label, voters) in electorates(walk.before) {
         let indexes = descending(voters, matched);
         index = index.min(of_majority(&indexes));
@@ -189,7 +198,8 @@ pub fn uncommitted(step: &RaftStep) -> Option<Phrase> {
     let electorates = electorates(leader).into_iter();
     let on_majority = electorates.map(|(_, voters)| of_majority(&descending(voters, matched)));
     let index = on_majority.min().filter(|index| *index > leader.commit)?;
-    let (term, current) = (leader.term_at(index)?, leader.term);
+    let term = leader.term_at(index)?;
+    let current = leader.term;
     (term != current).then(|| phrase!(raft_rules::StillUncommitted, index, term, current))
 }
 
@@ -262,14 +272,16 @@ fn propose(walk: &mut Walk<'_>) -> Option<Phrase> {
     if walk.options_break(BrokenRule::AnswerEarly) == [true; 2] {
         walk.breaks(raft_rules::broken_early());
     }
-    let (node, term) = (walk.node, walk.after.term);
+    let node = walk.node;
+    let term = walk.after.term;
     let entries = named_entries(walk.after, &added);
     Some(phrase!(raft_rules::Proposes, node, entries, term))
 }
 
 /// Compares the leader's last index with the receiver's nextIndex at the time of sending, which is where the AppendEntries begins.
 fn reaches(walk: &Walk<'_>, append: &Packet) -> String {
-    let (last, next) = (walk.after.last_index(), append.index + 1);
+    let last = walk.after.last_index();
+    let next = append.index + 1;
     format!("lastIndex {last} ≥ nextIndex[{}] {next}", append.to)
 }
 
@@ -304,7 +316,9 @@ fn produce(walk: &mut Walk<'_>) -> Option<(NodeId, Phrase)> {
     if received == Some(MessageKind::HeartbeatResponse) {
         walk.departs(raft_rules::note_resend());
     }
-    let (to, index, term) = (append.to, u64::from(append.index), append.log_term);
+    let to = append.to;
+    let index = u64::from(append.index);
+    let term = append.log_term;
     if append.entries == 0 {
         walk.decide(Rule::ProbeAgain, []);
         return Some((to, phrase!(raft_rules::Probes, node, to, index, term)));
@@ -324,7 +338,9 @@ fn probe_again(walk: &mut Walk<'_>) -> Option<Phrase> {
         let before = walk.step.progress(after.peer()).0?;
         (before != *after && after.state() == ProgressState::Probe).then_some((before, *after))
     })?;
-    let (node, to, next) = (walk.node, after.peer(), after.next_index());
+    let node = walk.node;
+    let to = after.peer();
+    let next = after.next_index();
     let name = format!("matchIndex[{to}]");
     let forgotten = change(&name, before.match_index(), after.match_index());
     walk.decide(

@@ -13,11 +13,9 @@ use super::state::configurations;
 
 /// What the step has done to the configuration; `None` if nothing, or if the rest of the step matters more.
 pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (node, used, values) = (
-        walk.node,
-        &walk.after.configuration,
-        configurations(walk.after),
-    );
+    let node = walk.node;
+    let used = &walk.after.configuration;
+    let values = configurations(walk.after);
     if walk.has_ruled(Ruling::Resigned) {
         walk.decide(Rule::Removed, values);
         return Some(whole_paper::resigns(node));

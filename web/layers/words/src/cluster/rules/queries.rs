@@ -10,7 +10,8 @@ use super::rule::Rule;
 
 /// What has become of a query; `None` if nothing, or if the rest of the step matters more.
 pub(super) fn serve(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (node, after) = (walk.node, walk.after);
+    let node = walk.node;
+    let after = walk.after;
     let is_answered = walk.has_ruled(Ruling::QueryAnswered);
     let is_routine = matches!(walk.deciding, None | Some(Rule::Outdated));
     let query = if is_answered || walk.has_ruled(Ruling::QueryReceived) {

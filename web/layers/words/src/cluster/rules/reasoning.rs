@@ -186,7 +186,8 @@ pub(super) fn electorates(node: &NodeFrame) -> Vec<(&'static str, &[NodeId])> {
 
 /// Names a range of entries, as in “entries 6 to 10”.
 pub fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
-    let (first, last) = (*indexes.start(), *indexes.end());
+    let first = *indexes.start();
+    let last = *indexes.end();
     let count = (last + 1).saturating_sub(first);
     phrase!(raft_rules::Entries, count, first, last)
 }

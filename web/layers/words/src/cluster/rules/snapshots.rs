@@ -26,7 +26,9 @@ fn shortened(walk: &Walk<'_>) -> Option<String> {
 
 /// A crash between the two writes, or a start with a snapshot.
 pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (node, after, index) = (walk.node, walk.after, walk.after.snapshot_index);
+    let node = walk.node;
+    let after = walk.after;
+    let index = walk.after.snapshot_index;
     if walk.has_ruled(Ruling::SnapshotInterrupted) {
         walk.decide(Rule::SaveSnapshot, saved(walk));
         return Some(phrase!(whole_paper::Interrupted, node, index));
@@ -52,8 +54,11 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
 pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     walk.step.reply()?;
     concede(walk, packet);
-    let (node, from, before) = (walk.node, packet.from, walk.before);
-    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
+    let node = walk.node;
+    let from = packet.from;
+    let before = walk.before;
+    let index = u64::from(packet.index);
+    let term = u64::from(packet.log_term);
     let included = ("lastIncludedIndex", index);
     if walk.has_ruled(Ruling::SnapshotIgnored) {
         let known = if index <= before.snapshot_index {
@@ -96,7 +101,9 @@ pub(super) fn take(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phras
     );
     outcome.or_else(|| {
         walk.deciding = Some(Rule::Compact);
-        let (node, index, first) = (walk.node, walk.after.snapshot_index, walk.after.first_index);
+        let node = walk.node;
+        let index = walk.after.snapshot_index;
+        let first = walk.after.first_index;
         Some(phrase!(raft_rules::Compacts, node, index, first))
     })
 }

@@ -20,8 +20,11 @@ pub fn on_disk(node: &NodeFrame) -> [String; 3] {
 
 /// Explains a step in which the node stops or starts; `None` if it runs before and after the step.
 pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (node, before, after) = (walk.node, walk.before, walk.after);
-    let (term, last) = (after.term, after.last_index());
+    let node = walk.node;
+    let before = walk.before;
+    let after = walk.after;
+    let term = after.term;
+    let last = after.last_index();
     if after.state == NodeState::Removed {
         walk.decide(Rule::Removed, []);
         return Some(raft_rules::is_removed(node));
@@ -55,7 +58,8 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
 
 /// A node applies what is committed at the end of each step. `outcome` is the sentence about the rest of the step.
 pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phrase> {
-    let (before, after) = (walk.before, walk.after);
+    let before = walk.before;
+    let after = walk.after;
     let Some(applied) = change("lastApplied", before.applied, after.applied) else {
         return outcome;
     };
@@ -91,7 +95,9 @@ fn duplicates(node: &NodeFrame) -> u64 {
 /// A disk write that lets the node apply nothing. The log shrinks only when the node's snapshot is on its disk.
 pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
     (walk.step.trigger == RaftTrigger::Synced).then_some(())?;
-    let (node, index, first) = (walk.node, walk.after.snapshot_index, walk.after.first_index);
+    let node = walk.node;
+    let index = walk.after.snapshot_index;
+    let first = walk.after.first_index;
     let shortened = change("firstIndex", walk.before.first_index, first);
     if index == walk.before.snapshot_index && shortened.is_none() {
         walk.decide(Rule::Persist, []);
@@ -104,11 +110,13 @@ pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
 
 /// Explains a change of the configuration; `None` if there is none, or the step has applied several.
 fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
-    let (old, new) = (&walk.before.configuration, &walk.after.configuration);
+    let old = &walk.before.configuration;
+    let new = &walk.after.configuration;
     if walk.after.configures_on_append() || old == new || new.voters.is_empty() {
         return None;
     }
-    let (node, voters) = (walk.node, list(new.voters.iter().copied()));
+    let node = walk.node;
+    let voters = list(new.voters.iter().copied());
     let added = new.voters.iter().filter(|it| !old.voters.contains(it));
     let removed = old.voters.iter().filter(|it| !new.voters.contains(it));
     let is_single = added.count() + removed.count() <= 1;

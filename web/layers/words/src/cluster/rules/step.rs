@@ -53,11 +53,13 @@ pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
 /// one step.
 fn without_rule(walk: &mut Walk<'_>) -> Phrase {
     walk.checks.clear();
-    (walk.deciding, walk.note) = (None, None);
+    walk.deciding = None;
+    walk.note = None;
     let node = walk.node;
     match walk.step.received() {
         Some(RaftMessage { packet, .. }) => {
-            let (from, message) = (packet.from, the_message(packet));
+            let from = packet.from;
+            let message = the_message(packet);
             phrase!(raft_rules::DoesNotAct, node, from, message)
         }
         None if walk.is_paper() => {
@@ -77,7 +79,8 @@ fn title(walk: &Walk<'_>) -> Phrase {
     let node = walk.node;
     match &walk.step.trigger {
         RaftTrigger::Message(RaftMessage { packet, .. }) => {
-            let (from, (kind, name)) = (packet.from, kind_and_name(packet));
+            let from = packet.from;
+            let (kind, name) = kind_and_name(packet);
             phrase!(raft_rules::TitleReceives, kind, node, from, name)
         }
         RaftTrigger::Timeout(TimerKind::Election) => raft_rules::title_timeout(node),
@@ -110,8 +113,10 @@ fn the_message(packet: &Packet) -> Phrase {
 /// Explains what a node does with a message. This and all functions for a role return `None` if the node has not acted on it.
 fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
-    let (node, from) = (walk.node, packet.from);
-    let (term, current) = (u64::from(packet.term), walk.before.term);
+    let node = walk.node;
+    let from = packet.from;
+    let term = u64::from(packet.term);
+    let current = walk.before.term;
     let configuration = &walk.before.configuration;
     let is_member = configuration.is_voter(from) || configuration.learners.contains(&from);
     let is_reply = packet.kind.is_vote()
@@ -186,8 +191,11 @@ fn term_rule(kind: MessageKind) -> Option<Rule> {
 }
 
 fn earlier_term(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
-    let (node, from, message) = (walk.node, packet.from, the_message(packet));
-    let (term, current) = (packet.term, walk.before.term);
+    let node = walk.node;
+    let from = packet.from;
+    let message = the_message(packet);
+    let term = packet.term;
+    let current = walk.before.term;
     let rule = term_rule(packet.kind).unwrap_or(Rule::Outdated);
     walk.decide(rule, [format!("term {term} < currentTerm {current}")]);
     if walk.step.reply().is_none() {

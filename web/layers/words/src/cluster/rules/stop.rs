@@ -96,12 +96,10 @@ pub fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
 
 /// The sentence about a step without the paper's variables; `None` if the usual sentence has no variables.
 fn without_variables(step: &RaftStep, reasoning: &Reasoning) -> Option<Phrase> {
-    let (node, rule) = (
-        step.node,
-        reasoning
-            .deciding
-            .filter(|_| reasoning.changed.is_empty())?,
-    );
+    let node = step.node;
+    let rule = reasoning
+        .deciding
+        .filter(|_| reasoning.changed.is_empty())?;
     if matches!(rule, Rule::Send | Rule::ProbeAgain) {
         let append = step
             .sent
@@ -130,7 +128,8 @@ fn without_variables(step: &RaftStep, reasoning: &Reasoning) -> Option<Phrase> {
         return Some(phrase!(raft_rules::SendsPlain, node, to, entries));
     }
     let received = step.received()?.packet;
-    let (from, index) = (received.from, u64::from(received.index));
+    let index = u64::from(received.index);
+    let from = received.from;
     Some(match rule {
         Rule::BackUp if reasoning.check(Rule::SendSnapshot).is_some() => {
             phrase!(raft_rules::BacksUpToSnapshotPlain, node, from)

@@ -178,7 +178,8 @@ impl Card {
     }
 
     fn of_entry(answered: &Answered, cell: Cell) -> Option<Self> {
-        let (fate, term) = (answered.fate(cell)?, answered.table.term_at(cell)?);
+        let fate = answered.fate(cell)?;
+        let term = answered.table.term_at(cell)?;
         let examples = [
             (log_table::show_loss(), Asked::Loss(cell)),
             (log_table::show_survival(), Asked::Survival(cell)),
@@ -285,13 +286,12 @@ pub fn headline(answered: &Answered, asked: Option<Asked>) -> Phrase {
 }
 
 fn entry_headline(answered: &Answered, cell: Cell) -> Option<Phrase> {
-    let (fate, index, term) = (
-        answered.fate(cell)?,
-        cell.index,
-        answered.table.term_at(cell)?,
-    );
+    let fate = answered.fate(cell)?;
+    let index = cell.index;
+    let term = answered.table.term_at(cell)?;
     Some(if fate == Fate::Depends && answered.is_on_majority(cell) {
-        let (holders, nodes) = (answered.holders(cell), answered.table.rows().len());
+        let holders = answered.holders(cell);
+        let nodes = answered.table.rows().len();
         phrase!(log_table::MajorityLoses, index, term, holders, nodes)
     } else {
         open_fate(answered, fate)

@@ -67,7 +67,8 @@ pub(super) fn sentence(said: &Sentence) -> Phrase {
             term,
             voters: nodes,
         } => {
-            let (count, voters) = (nodes.len(), list(nodes));
+            let count = nodes.len();
+            let voters = list(nodes);
             phrase!(log_table::Elected, leader, term, count, voters)
         }
         Sentence::Appends { leader, count } => phrase!(log_table::Appends, leader, count),
@@ -95,7 +96,8 @@ fn figure(
     first_index: u64,
     named: Option<(u64, u64)>,
 ) -> Figure {
-    let (start, nodes) = (example.start(), &passage.nodes);
+    let start = example.start();
+    let nodes = &passage.nodes;
     let leading = passage
         .leader
         .map_or(&[][..], |node| &nodes[node.index()].log);

@@ -87,7 +87,8 @@ fn leader_choices(answered: &Answered) -> Vec<Choice> {
     if !answered.nodes_with(Verdict::Unknown).is_empty() {
         return Vec::new();
     }
-    let (table, right) = (&answered.table, answered.nodes_with(Verdict::Yes));
+    let table = &answered.table;
+    let right = answered.nodes_with(Verdict::Yes);
     let is_up = |node: &NodeId| table.row(*node).is_some_and(|row| !row.is_down());
     let up: Vec<NodeId> = table.nodes().filter(is_up).collect();
     // The nodes that win if they need so many votes, and voters compare logs in this way.
@@ -128,10 +129,8 @@ fn survival_choices(answered: &Answered) -> Vec<Choice> {
     let Some(survival) = answered.answers.survival().filter(|it| it.is_exact()) else {
         return Vec::new();
     };
-    let (none, nodes) = (
-        answered.table.first_index() - 1,
-        answered.table.rows().len(),
-    );
+    let none = answered.table.first_index() - 1;
+    let nodes = answered.table.rows().len();
     let last_on = |holders: usize| {
         let held = answered
             .cells()
@@ -139,7 +138,8 @@ fn survival_choices(answered: &Answered) -> Vec<Choice> {
         held.last().map_or(none, |cell| cell.index)
     };
     let right = survival.safe_prefix().max(none);
-    let (on_majority, on_all) = (last_on(nodes / 2 + 1), last_on(nodes));
+    let on_majority = last_on(nodes / 2 + 1);
+    let on_all = last_on(nodes);
     let wrong = [
         (
             on_majority,

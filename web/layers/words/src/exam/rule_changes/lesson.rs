@@ -45,7 +45,8 @@ pub fn harm_lesson(change: RuleChange) -> Option<String> {
 
 /// The lesson that shows the harm of a change after asking the class for its verdict.
 pub fn vote_lesson(change: RuleChange) -> String {
-    let (harm, mistake) = (Harm::of(change), change.into());
+    let harm = Harm::of(change);
+    let mistake = change.into();
     let result = qualified_verdict(change);
     let takeaway = plan::change(description(mistake)).then(result).text();
     let mut lesson = begin(change, "manual on", &[("remember", &takeaway)]);
@@ -132,7 +133,8 @@ pub fn harm_task(change: RuleChange) -> Option<String> {
     };
     let mut hints = vec![size(&script).text(), hint(1), hint(lines.len())];
     hints.dedup();
-    let (does, why) = (description(change.into()), qualified_verdict(change).text());
+    let does = description(change.into());
+    let why = qualified_verdict(change).text();
     task.text(&format!("{does} {}", markdown(&text)));
     let further = ["reconfigure", "member", "snapshot"]
         .into_iter()
@@ -157,18 +159,22 @@ pub fn harm_task(change: RuleChange) -> Option<String> {
 /// Begins a lesson or a task. `mode` is what the nodes are set to besides the change, and `more` has further settings.
 fn begin(change: RuleChange, mode: &str, more: &[(&str, &str)]) -> LessonWriter {
     let start = Script::of(change).map_or("- - -".to_owned(), |script| script.start().to_string());
-    let (seed, rules) = (Script::SEED.to_string(), format!("{mode} break {change}"));
+    let seed = Script::SEED.to_string();
+    let rules = format!("{mode} break {change}");
     let mut settings = vec![("logs", &*start), ("seed", &seed), ("settings", &rules)];
     settings.extend_from_slice(more);
     LessonWriter::new(&label(change.into()), &settings)
 }
 
 fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
-    let (runs, [changed, correct]) = (&story.runs, &story.outcomes);
-    let (script, heading) = (runs.script.steps(), label(change.into()));
+    let runs = &story.runs;
+    let [changed, correct] = &story.outcomes;
+    let script = runs.script.steps();
+    let heading = label(change.into());
     let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
     for (index, played) in runs.changed.steps().iter().enumerate() {
-        let (logs, caption) = (expect_logs(&played.frame), &story.panels[index + 1].caption);
+        let logs = expect_logs(&played.frame);
+        let caption = &story.panels[index + 1].caption;
         let is_last = index + 1 == script.len();
         let mut text = caption.clone();
         let mut lines = Vec::from_iter(Script::lines(&script[index]));

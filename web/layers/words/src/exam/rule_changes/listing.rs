@@ -39,7 +39,8 @@ fn heading(change: RuleChange) -> &'static str {
 }
 
 fn searched_text(change: RuleChange) -> String {
-    let (mistake, harm) = (change.into(), Harm::of(change));
+    let mistake = change.into();
+    let harm = Harm::of(change);
     let symptom = (harm == Harm::Safety(Promise::ElectionSafety)).then(explore::two_leaders);
     [
         heading(change),

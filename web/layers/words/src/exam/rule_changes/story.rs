@@ -174,7 +174,8 @@ fn write_result(step: &ScriptStep) -> Phrase {
 /// What the figure of the start does not show.
 pub(super) fn opening(runs: &Comparison) -> impl Iterator<Item = Phrase> {
     let facts = runs.changed.start().nodes.iter().flat_map(|own| {
-        let (node, term) = (own.node, own.term);
+        let node = own.node;
+        let term = own.term;
         let named_vote = runs.script.start().row(node).and_then(|row| row.vote()?);
         let known = entries(&(1..=own.commit));
         [
@@ -277,7 +278,9 @@ impl Told<'_> {
                 let EventKind::Sent { packet, .. } = &self.run.trace().get(*sent)?.kind else {
                     return None;
                 };
-                let (from, to, term) = (packet.from, packet.to, u64::from(packet.term));
+                let to = packet.to;
+                let term = u64::from(packet.term);
+                let from = packet.from;
                 match fault {
                     MessageFault::Hold => phrase!(rule_changes::Delayed, from, to),
                     _ => phrase!(rule_changes::Arrives, from, to, term),
@@ -348,7 +351,8 @@ impl Told<'_> {
     fn results(&self) -> impl Iterator<Item = Phrase> {
         let nodes = self.before.nodes.iter().zip(&self.after.nodes);
         nodes.filter_map(|(was, is)| {
-            let (node, term) = (is.node, is.term);
+            let node = is.node;
+            let term = is.term;
             let [led, leads] = [was, is].map(|it| it.role() == Some(Role::Leader));
             if leads && !led {
                 let voters = self.voters(node);
@@ -398,7 +402,9 @@ impl Told<'_> {
 
 /// Tells if a node has given a second vote in one term, in the step with this index.
 fn second_vote(played: &PlayedScript, index: usize, own: &NodeFrame) -> Option<Phrase> {
-    let (node, term, second) = (own.node, own.term, own.vote?);
+    let node = own.node;
+    let term = own.term;
+    let second = own.vote?;
     let earlier = played.steps()[..index].iter().rev().map(|step| &step.frame);
     let first = earlier
         .chain([played.start()])

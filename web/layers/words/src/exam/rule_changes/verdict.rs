@@ -131,6 +131,7 @@ pub(super) fn qualified_verdict(change: RuleChange) -> Phrase {
 }
 
 pub fn size(script: &Script) -> Phrase {
-    let (nodes, steps) = (script.start().rows().len(), script.steps().len());
+    let nodes = script.start().rows().len();
+    let steps = script.steps().len();
     phrase!(rule_changes::Size, nodes, steps)
 }

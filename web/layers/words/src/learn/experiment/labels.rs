@@ -64,7 +64,8 @@ fn joined(parts: impl IntoIterator<Item = String>) -> String {
 
 /// The settings that all lines share.
 pub fn settings(shown: &Experiment) -> String {
-    let (kind, lines) = (shown.kind(), shown.lines());
+    let kind = shown.kind();
+    let lines = shown.lines();
     let shared = kind.knobs().iter().filter_map(|knob| {
         let value = knob_value(kind, *knob, &lines[0]);
         let is_shared = lines

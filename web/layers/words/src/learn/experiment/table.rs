@@ -171,10 +171,8 @@ fn centres(results: &Results) -> Table {
         .collect();
     let row = |layout: &[Measured]| {
         let outcome = |measured: &Measured| {
-            let (part, all) = (
-                measured.series.survivors(),
-                measured.series.settings().nodes,
-            );
+            let part = measured.series.survivors();
+            let all = measured.series.settings().nodes;
             request(
                 measured,
                 Some(phrase!(experiment::NodesUp, part, all).text()),

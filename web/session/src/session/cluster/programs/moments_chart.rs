@@ -59,7 +59,8 @@ impl Session {
         let observer = self.console.observer();
         let operations = match explanation.promise {
             Promise::Linearizability => {
-                let (history, at) = (&observer.history, explanation.at.event);
+                let history = &observer.history;
+                let at = explanation.at.event;
                 observer.linearizability.find_conflict(history, at)
             }
             _ => Vec::new(),
@@ -132,7 +133,8 @@ fn last_heard(run: &Run, moment: &Moment) -> Option<EventId> {
 fn parts(times: impl Iterator<Item = Micros>) -> Vec<(Micros, Micros)> {
     let mut parts: Vec<(Micros, Micros)> = Vec::new();
     for at in times {
-        let (from, to) = (at.saturating_sub(AROUND_US), at + AROUND_US);
+        let from = at.saturating_sub(AROUND_US);
+        let to = at + AROUND_US;
         match parts.last_mut() {
             Some((_, end)) if from <= *end + LONGEST_GAP_US => *end = to.max(*end),
             _ => parts.push((from, to)),

@@ -135,7 +135,8 @@ impl SteppingState {
     /// Shows the previous event of a kind. Before the first one is the beginning of the run.
     pub(crate) fn back(&mut self, parts: Parts<'_>, by: StepBy) -> Effect {
         self.begin(parts.playback);
-        let (run, shown) = (parts.branches.run(), parts.playback.frame().events);
+        let run = parts.branches.run();
+        let shown = parts.playback.frame().events;
         let events = match previous_stop(run, by, shown) {
             Ok(Some(id)) => id.0 + 1,
             Ok(None) => 0,

@@ -26,7 +26,8 @@ pub(crate) fn of_lesson(session: &mut Session) -> Option<Video> {
             Some(before) => moment(before.position),
             None => moment(scene.played.start_of(pause.run)),
         };
-        let (run, to) = (session.run(), moment(pause.position));
+        let run = session.run();
+        let to = moment(pause.position);
         let first = shots.len();
         if index == 0 {
             shots.push(read(from, words::video::opening(&scene.played)));

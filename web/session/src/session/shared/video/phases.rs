@@ -35,7 +35,8 @@ pub(super) fn wait_for_captions(run: &Run, shots: &mut Vec<Shot>) {
         .into_iter()
         .filter_map(|phase| ToldPhase::new(run, phase.clone()))
     {
-        let (events, at) = (told.phase.events, told.phase.at);
+        let events = told.phase.events;
+        let at = told.phase.at;
         let first = shots.partition_point(|shot| shot.moment.at < at);
         if first == next {
             shots.insert(first, Shot::at(Position { events, at }));

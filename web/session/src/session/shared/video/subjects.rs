@@ -184,7 +184,8 @@ fn applications(run: &Run, committed: Position, written: &Subject) -> Option<Vec
         let nodes = frame.nodes.iter();
         let count = nodes.filter(|node| node.applied_index() >= index).count();
         if count > steps.len() {
-            let (events, at) = (id.0 + 1, event.at);
+            let events = id.0 + 1;
+            let at = event.at;
             steps.resize(
                 count,
                 (
@@ -255,7 +256,8 @@ fn election_at(run: &Run, moment: Position) -> Option<Vec<Step>> {
     let mut elections = all.split_inclusive(ends);
     let parts = elections.find(|parts| parts.contains(begin))?;
     let asks = |(_, name): &Step| matches!(name, StepName::Asks(_));
-    let (first, last) = (parts.iter().position(asks)?, parts.iter().rposition(asks)?);
+    let first = parts.iter().position(asks)?;
+    let last = parts.iter().rposition(asks)?;
     let fault = parts[..first].iter().rfind(|step| begins(step));
     let is_answer = |step: &&Step| matches!(step.1, StepName::Votes(_) | StepName::Refuses(_));
     let answers = parts[last..].iter().filter(is_answer).take(2);

@@ -30,7 +30,8 @@ fn video(system: SystemKind, seed: u64, lines: &[&str], subject: VideoSubject) -
         let limit = run.now() + 60_000_000;
         console.advance_until_idle(&mut run, limit, || false);
     }
-    let (events, at) = (run.trace().len(), run.now());
+    let events = run.trace().len();
+    let at = run.now();
     run.advance(at + AHEAD_US);
     let mut videos = of_run(&run, Position { events, at }).into_iter();
     let found = videos.find(|video| video.subject == subject);
@@ -151,7 +152,8 @@ fn a_busy_run_makes_no_longer_video() {
     let lines = ["clients 8", "sleep 15"];
     let (_, video) = video(SystemKind::Etcd, 7, &lines, VideoSubject::Recent);
     assert!(video.duration_ms() < 30_000, "{} ms", video.duration_ms());
-    let (first, last) = (&video.shots[0], &video.shots[video.shots.len() - 1]);
+    let first = &video.shots[0];
+    let last = &video.shots[video.shots.len() - 1];
     assert_eq!(last.moment.at - first.moment.at, 10_000_000);
 }
 
@@ -163,7 +165,8 @@ fn each_lesson_has_a_video_with_all_its_pauses_and_each_question_before_its_answ
         let scene = session
             .lesson_view()
             .expect("without a clock, it is played at once");
-        let (video, title) = (of_lesson(&mut session), &scene.played.title);
+        let video = of_lesson(&mut session);
+        let title = &scene.played.title;
         let shots = video.expect("there is a scene").shots;
         let slides: Vec<_> = shots.iter().filter(|shot| shot.step.is_some()).collect();
         for pair in slides.windows(2) {

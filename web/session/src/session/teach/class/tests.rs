@@ -71,7 +71,8 @@ fn asking_again_first_hides_an_answer_that_is_shown() {
 
 #[test]
 fn only_the_report_that_closes_the_votes_decides_the_question() {
-    let (mut class, question) = (ClassState::default(), scene(false));
+    let mut class = ClassState::default();
+    let question = scene(false);
     let shown = Some(&question);
     assert_eq!(
         class.receive(report(VotePhase::First), shown),

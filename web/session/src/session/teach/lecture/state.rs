@@ -223,7 +223,8 @@ impl LectureState {
         }
         self.talk.earlier = stop.earlier;
         if let (Some(plan), Some(index)) = (&mut self.talk.plan, stop.part) {
-            (plan.place.part, plan.run) = (index, Some(run));
+            plan.place.part = index;
+            plan.run = Some(run);
             if plan.started_ms.is_none() || index == 0 {
                 plan.reset_clock(now_ms);
             }
@@ -264,7 +265,8 @@ impl LectureState {
 
     /// Drops all that was about the run that has just been replaced.
     pub(crate) fn forget_run(&mut self) {
-        (self.talk.shows_takeaway, self.talk.earlier) = (false, Vec::new());
+        self.talk.shows_takeaway = false;
+        self.talk.earlier = Vec::new();
         Rc::make_mut(&mut self.form).execute(FormCommand::CLEAR);
         self.close_prompt();
     }

@@ -128,7 +128,8 @@ fn chart(store: &Store, all: &[Broadcast], limit_us: u64) -> Html {
     };
     let follow =
         |one: &Broadcast| store.on_click(SessionCommand::Inspect(Inspection::Request(one.event)));
-    let (first_at, last_at) = (all[0].at, all[all.len() - 1].at);
+    let first_at = all[0].at;
+    let last_at = all[all.len() - 1].at;
     let y = |us: u64| 4.0 + (CHART.1 - 8.0) * (1.0 - us as f64 / longest_us.max(limit_us) as f64);
     let dots = measured.map(|(one, us)| {
         let x = 4.0 + (CHART.0 - 8.0) * (one.at - first_at) as f64 / (last_at - first_at).max(1) as f64;

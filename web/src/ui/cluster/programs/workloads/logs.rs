@@ -74,7 +74,8 @@ impl Excerpt {
             .iter()
             .find(|(offset, _)| self.anomaly == Some(*offset))?;
         let strong = |text: &str| Piece::Strong(readable(text.as_bytes(), MAX_CHARS));
-        let (first, second) = (strong(&all.first()?.message), strong(&all.get(1)?.message));
+        let first = strong(&all.first()?.message);
+        let second = strong(&all.get(1)?.message);
         Some(phrase!(
             workloads::TwoMessages,
             offset = offset.to_string(),
@@ -93,7 +94,8 @@ impl Excerpt {
             html! { <button type="button" title={workloads::follow(&text).text()} {onclick}>{ text }</button> }
         };
         let cells = self.offsets.iter().map(|(offset, all)| {
-            let (is_wrong, is_committed) = (self.anomaly == Some(*offset), self.committed == Some(*offset));
+            let is_wrong = self.anomaly == Some(*offset);
+            let is_committed = self.committed == Some(*offset);
             let here = self.positions.iter().filter(|(_, position)| *position == offset);
             let clients: Vec<String> = here.map(|(client, _)| format!("c{}", client.0)).collect();
             html! {

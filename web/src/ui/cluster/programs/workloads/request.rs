@@ -36,7 +36,8 @@ pub(crate) struct RequestProps {
 
 #[component]
 pub(crate) fn Request(props: &RequestProps) -> Html {
-    let (store, event) = (use_store(), props.event);
+    let store = use_store();
+    let event = props.event;
     let (searched, nodes) = use_view(move |view| {
         (
             view.throttled.recorded.min(event.0 + MAX_SEARCHED),
@@ -113,20 +114,21 @@ fn diagram(
         .unwrap_or(0)
         .max(1_000);
     let row_px = ((size.height - AXIS_PX - 4.0) / rows.len() as f64).clamp(ROW_PX.0, ROW_PX.1);
-    let (right, bottom) = (
-        (size.width - RIGHT_PX).max(LEFT_PX + 20.0),
-        row_px * rows.len() as f64,
-    );
+    let right = (size.width - RIGHT_PX).max(LEFT_PX + 20.0);
+    let bottom = row_px * rows.len() as f64;
     let x =
         |at: Micros| LEFT_PX + (right - LEFT_PX - 8.0) * (at - spread.at) as f64 / span_us as f64;
     let y = |of: Party| row_px * (rows.iter().position(|row| *row == of).unwrap_or(0) as f64 + 0.5);
     let row = |of: &Party| {
-        let (own, name, set) = (*of, party(*of), select.clone());
+        let own = *of;
+        let name = party(*of);
+        let set = select.clone();
         let told = spread
             .tellings
             .iter()
             .filter(|one| one.to == own && matches!(one.told, Novelty::First | Novelty::Again));
-        let (count, is_origin) = (told.clone().count(), own == Party::Node(spread.node));
+        let count = told.clone().count();
+        let is_origin = own == Party::Node(spread.node);
         let since = if is_origin {
             Some(spread.at)
         } else {
@@ -159,7 +161,9 @@ fn diagram(
     let message = |one: &&Telling| {
         // A lost message ends on its way.
         let reach = if one.told == Novelty::Lost { 0.5 } else { 1.0 };
-        let (x1, y1, x2) = (x(one.sent_at), y(one.from), x(one.ended_at));
+        let x1 = x(one.sent_at);
+        let y1 = y(one.from);
+        let x2 = x(one.ended_at);
         let y2 = y1 + (y(one.to) - y1) * reach;
         html! {
             <g key={one.event.0} class={classes!("telling", told_name(one.told), (one.to == selected).then_some("selected"))}>

@@ -44,7 +44,8 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
         pair[1].filter(known).unwrap_or(active),
     ];
     let one = |side: usize, label: &'static str, test_id: &'static str| {
-        let (pair, branches) = (pair.clone(), Rc::clone(&branches));
+        let pair = pair.clone();
+        let branches = Rc::clone(&branches);
         let names: Vec<_> = branches
             .iter()
             .map(|branch| (branch.id.0.to_string(), branch.name.clone()))

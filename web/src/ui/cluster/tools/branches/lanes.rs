@@ -74,7 +74,8 @@ fn lane_html(
     let spans = &lane.spans[side];
     let ends = spans.iter().skip(1).map(|span| span.since).chain([end]);
     let bar = |(span, until): (&TimelineSpan, Micros)| {
-        let (left, right) = (x(span.since), x(until));
+        let left = x(span.since);
+        let right = x(until);
         let (class, state) = match span.state {
             NodeState::Up(role) => (role.name(), DisplayState::Up(role)),
             NodeState::Paused(role) => ("paused", DisplayState::Paused(role)),

@@ -70,7 +70,8 @@ fn row(
 ) -> Html {
     let id = branch.id;
     let rename = {
-        let (store, name) = (store.clone(), branch.name.clone());
+        let store = store.clone();
+        let name = branch.name.clone();
         Callback::from(move |event: Event| {
             let Some(input) = event.target_dyn_into::<HtmlInputElement>() else {
                 return;

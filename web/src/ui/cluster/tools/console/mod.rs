@@ -65,7 +65,8 @@ pub(crate) fn Console() -> Html {
     }
     // An output that has had room for all its lines is scrolled to the top, and Firefox leaves it there when it shrinks.
     // Another width breaks the lines anew, which moves them, too.
-    let (shrinking, last_size) = (output.clone(), use_mut_ref(browser::Size::default));
+    let shrinking = output.clone();
+    let last_size = use_mut_ref(browser::Size::default);
     let size = browser::use_size(&output);
     use_effect_with(size, move |_| {
         let last = last_size.replace(size);

@@ -97,7 +97,8 @@ pub(super) fn Prompt() -> Html {
 /// The reference for the input, which takes over the unfinished line after a change of language.
 #[hook]
 fn use_input() -> NodeRef {
-    let (input, kept) = (use_node_ref(), use_kept());
+    let input = use_node_ref();
+    let kept = use_kept();
     use_effect_with(input.clone(), move |mounted| {
         if let Some(new) = mounted.cast::<HtmlTextAreaElement>()
             && let Some((language, old)) = exchange(&kept, INPUT, (texts::language(), new.clone()))

@@ -105,7 +105,8 @@ fn revisions(store: &Store, key: &Key, on_leave: &Callback<()>) -> Option<Table>
     let view = store.view();
     let holder = view.frame.node(node)?;
     let rows = history.versions.iter().enumerate().map(|(place, KeyVersion { version, event, at })| {
-        let (kv, revision) = (&version.kv, version.kv.mod_revision);
+        let kv = &version.kv;
+        let revision = version.kv.mod_revision;
         let number = |number: i64| (!version.deleted).then(|| number.to_string());
         let replaced = history.versions[..place].last().map_or(i64::MAX, |newer| newer.version.kv.mod_revision);
         let index = view.frame.index_of_revision(holder, revision);

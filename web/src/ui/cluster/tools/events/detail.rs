@@ -83,7 +83,8 @@ fn value(store: &Store, fact: &EventField) -> Html {
 
 /// A list item that leads to an event.
 fn link(store: &Store, (voice, system): (Voice, SystemKind), row: &EventRow) -> Html {
-    let (id, at) = (row.id.0.to_string(), seconds(row.at, 6));
+    let id = row.id.0.to_string();
+    let at = seconds(row.at, 6);
     html! {
         <li key={row.id.0}>
             <button type="button" class="event-link" data-event={id.clone()} onclick={go(store, row.id)}

@@ -22,7 +22,8 @@ pub(super) fn ConsoleFiles() -> Html {
     );
     let row = |(name, bytes): &(String, usize)| {
         let onclick = {
-            let (store, name) = (store.clone(), name.clone());
+            let store = store.clone();
+            let name = name.clone();
             Callback::from(move |_: MouseEvent| {
                 let content = store.query(|session| session.files().read(&name).cloned());
                 if let Some(content) = content {

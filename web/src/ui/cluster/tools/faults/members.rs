@@ -55,7 +55,8 @@ pub(super) fn MemberForms() -> Html {
         .position(|node| Some(*node) == *chosen)
         .unwrap_or(0);
     let choose = {
-        let (chosen, members) = (chosen.setter(), Rc::clone(&members));
+        let chosen = chosen.setter();
+        let members = Rc::clone(&members);
         Callback::from(move |place: usize| chosen.set(members.get(place).copied()))
     };
     let names: Vec<_> = members

@@ -15,7 +15,9 @@ pub(crate) fn GoTo(props: &DialogContentProps) -> Html {
     let input = use_node_ref();
     let problem = use_state_eq(|| None::<String>);
     let onsubmit = {
-        let (input, problem, done) = (input.clone(), problem.clone(), props.on_done.clone());
+        let input = input.clone();
+        let problem = problem.clone();
+        let done = props.on_done.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let Some(input) = input.cast::<HtmlInputElement>() else {

@@ -90,7 +90,9 @@ pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
         ConditionForm::new(preset, None, number.to_string())
     });
     let onsubmit = {
-        let (form, store, on_done) = (form.clone(), store.clone(), props.on_done.clone());
+        let form = form.clone();
+        let store = store.clone();
+        let on_done = props.on_done.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let line = form.line.clone();
@@ -117,7 +119,8 @@ pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
 fn preset_row(store: &Store, form: &UseReducerHandle<ConditionForm>, nodes: u8) -> Html {
     let edit = edits(form);
     let on_preset = {
-        let (store, edit) = (store.clone(), edit.clone());
+        let store = store.clone();
+        let edit = edit.clone();
         Callback::from(move |index: usize| {
             if let Some(&preset) = ConditionPreset::ALL.get(index) {
                 edit.emit(Edit::Preset(preset, default_number(preset, &store.view())));
@@ -157,7 +160,8 @@ fn preset_row(store: &Store, form: &UseReducerHandle<ConditionForm>, nodes: u8) 
 fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>) -> Html {
     let oninput = edits(form).reform(|event: InputEvent| Edit::Line(typed(&event)));
     let onkeydown = {
-        let (store, form) = (store.clone(), form.clone());
+        let store = store.clone();
+        let form = form.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Tab"
                 && !event.shift_key()

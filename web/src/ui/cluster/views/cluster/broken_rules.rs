@@ -29,7 +29,8 @@ pub(super) fn BrokenRulesLabel(props: &BrokenRulesLabelProps) -> Html {
     }
     let Layout { size, measures, .. } = &*props.layout;
     let font = banner_font(props.layout.kind, *size);
-    let (x, modified) = (props.layout.indent(), texts::views::modified());
+    let x = props.layout.indent();
+    let modified = texts::views::modified();
     let opening = texts::views::modified_by(modified).text();
     let names_em: f64 = names.iter().map(|name| bold_em(name) + GAP_EM).sum();
     let with_names = fitting_font(

@@ -12,7 +12,8 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     if let Some(answer) = view.why.answer() {
         return focus_of_answer(answer);
     }
-    let (throttled, frame) = (&view.throttled, &view.frame);
+    let throttled = &view.throttled;
+    let frame = &view.frame;
     // At its pauses, a lesson names what matters itself. Among the writes of other clients, the rows would never come to rest.
     let is_at_pause = throttled
         .lesson

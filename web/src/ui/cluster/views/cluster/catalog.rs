@@ -31,11 +31,14 @@ pub(super) fn catalog(
     asking: &Asking,
     pointed: Option<Source>,
 ) -> Html {
-    let (measures, keys) = (&content.layout.measures, &content.keys);
-    let (height, inset) = (measures.catalog_height, inset(width));
+    let measures = &content.layout.measures;
+    let keys = &content.keys;
+    let height = measures.catalog_height;
+    let inset = inset(width);
     let inner = width - 2.0 * inset;
     let rows = keys.rows.iter().zip(&node.values).enumerate().map(|(place, (row, value))| {
-        let (top, bottom) = (row.span.0 * height, row.span.1 * height);
+        let top = row.span.0 * height;
+        let bottom = row.span.1 * height;
         let own_key = (!keys.are_services).then_some(&*row.key);
         let identity = own_key.map_or_else(|| place.to_string(), |key| key.escape_ascii().to_string());
         let entry = value.source.and_then(|source| content.rows.iter().find(|of_log| of_log.indexes.contains(&source.index)));

@@ -43,11 +43,14 @@ pub(super) struct BrowsingProps {
 /// The controls at the end of the line below the catalogs.
 #[component]
 pub(super) fn Controls(props: &BrowsingProps) -> Html {
-    let (store, place, browsing) = (use_store(), use_node_ref(), &props.browsing);
+    let store = use_store();
+    let place = use_node_ref();
+    let browsing = &props.browsing;
     use_effect_with(
         (place.clone(), Rc::clone(&props.content.layout)),
         |(controls, layout)| {
-            let (measures, size) = (&layout.measures, layout.size);
+            let measures = &layout.measures;
+            let size = layout.size;
             let middle = layout.footer_middle();
             set_style(
                 controls,
@@ -118,12 +121,12 @@ fn scroll_to(scroller: &NodeRef, choose: impl FnOnce(usize) -> usize) {
 /// The picture sticks to the top of an element that the browser scrolls, and draws only the rows in sight.
 #[component]
 pub(super) fn Scroller(props: &BrowsingProps) -> Html {
-    let (scroller, state, content) = (use_node_ref(), props.browsing.clone(), &props.content);
-    let (listing, rows, is_enlarged) = (
-        &content.keys.listing,
-        content.layout.measures.catalog_rows,
-        content.layout.is_enlarged(),
-    );
+    let scroller = use_node_ref();
+    let state = props.browsing.clone();
+    let content = &props.content;
+    let listing = &content.keys.listing;
+    let rows = content.layout.measures.catalog_rows;
+    let is_enlarged = content.layout.is_enlarged();
     use_effect_with(
         (scroller.clone(), listing.overflow),
         |(element, overflow)| {

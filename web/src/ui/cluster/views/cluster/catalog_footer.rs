@@ -69,8 +69,10 @@ fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<Stri
 
 #[component]
 pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
-    let (store, content) = (use_store(), &props.content);
-    let (layout, measures) = (&content.layout, &content.layout.measures);
+    let store = use_store();
+    let content = &props.content;
+    let layout = &content.layout;
+    let measures = &content.layout.measures;
     let (system, has_lesson) =
         use_view(|view| (view.setup.system_kind(), view.throttled.lesson.is_some()));
     let revision = use_view(|view| {

@@ -38,7 +38,8 @@ pub(super) struct ColumnsProps {
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let pointed = use_state_eq(|| None::<Source>);
-    let (point, leave) = (pointed.setter(), pointed.setter());
+    let point = pointed.setter();
+    let leave = pointed.setter();
     let onpointerover = move |event: PointerEvent| {
         let entry = entry_below(&event).map(|EntryId { index, term }| Source {
             index,
@@ -121,7 +122,8 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
 
 /// Draws a node's entries, and the mark of the last applied one.
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
-    let (width, longest) = (column - 2.0 * inset(column), shared.longest);
+    let width = column - 2.0 * inset(column);
+    let longest = shared.longest;
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
         let is_here = |(at, index): &(NodeId, u64)| *at == node.node && row.indexes.contains(index);
         let is_compared = shared.answer.is_none() && props.compared.iter().any(is_here);

@@ -143,7 +143,8 @@ fn advance(gesture: Gesture, event: &Event, picture: &Element) -> Gesture {
     let pointer = event.dyn_ref::<PointerEvent>();
     let point = || {
         let room = picture.get_bounding_client_rect();
-        let (width, height) = (room.width(), room.height());
+        let width = room.width();
+        let height = room.height();
         // A picture that is scaled down is centred in its room.
         let drawn = drawn_size(Size { width, height });
         let scale = (width / drawn.width).min(height / drawn.height);
@@ -190,14 +191,16 @@ pub(in crate::ui::cluster::views) fn Drag(props: &DragProps) -> Html {
         picture,
         on_order,
     } = props;
-    let (store, update) = (use_store(), use_force_update());
+    let store = use_store();
+    let update = use_force_update();
     let state = use_mut_ref(|| Gesture::Idle);
     let shown = *state.borrow();
     use_effect_with(
         (Rc::clone(layout), picture.clone(), on_order.clone()),
         move |(layout, picture, on_order)| {
             let listeners = picture.cast::<Element>().map(|element| {
-                let (layout, around) = (Rc::clone(layout), element.clone());
+                let layout = Rc::clone(layout);
+                let around = element.clone();
                 let on_order = on_order.clone();
                 let follow = move |event: &Event| {
                     let before = state.replace_with(|gesture| advance(*gesture, event, &around));
@@ -264,9 +267,11 @@ pub(in crate::ui::cluster::views) fn Drag(props: &DragProps) -> Html {
     else {
         return html! { <div /> };
     };
-    let (size, radius) = (layout.size, layout.measures.radius * 0.8);
+    let size = layout.size;
+    let radius = layout.measures.radius * 0.8;
     let inside = |place: f64, end: f64| px(place.min(end - radius).max(radius));
-    let (x, y) = (inside(at.x, size.width), inside(at.y, size.height));
+    let x = inside(at.x, size.width);
+    let y = inside(at.y, size.height);
     let effect = (!actions.is_empty()).then_some(if side.is_some() { "joins" } else { "cuts" });
     html! {
         <div class={classes!("drag", effect, (at.y > size.height * 0.7).then_some("low"))}>

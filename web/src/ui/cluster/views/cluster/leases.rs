@@ -39,7 +39,8 @@ pub(super) fn Leases(props: &LeasesProps) -> Html {
     else {
         return html! {};
     };
-    let (inset, font) = (column.width * 0.08, layout.measures.small);
+    let inset = column.width * 0.08;
+    let font = layout.measures.small;
     let drawn = leases.into_iter().filter_map(|lease| {
         let shown = content.keys.rows.get(lease.row)?;
         let (top, end) = shown.span;

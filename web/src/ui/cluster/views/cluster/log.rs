@@ -47,12 +47,11 @@ pub(super) struct LogCellProps {
 
 #[component]
 pub(super) fn LogCell(props: &LogCellProps) -> Html {
-    let (row, width, system) = (
-        &props.row,
-        props.width,
-        use_store().view().setup.system_kind(),
-    );
-    let (first, index) = (*row.indexes.start(), *row.indexes.end());
+    let row = &props.row;
+    let width = props.width;
+    let system = use_store().view().setup.system_kind();
+    let first = *row.indexes.start();
+    let index = *row.indexes.end();
     let (y, height) = row.boxes();
     let part = |class: &'static str, x: f64| {
         html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(height.min(25.0) / 5.0)} /> }
@@ -117,10 +116,8 @@ fn texts(
     usual: f64,
     longest: f64,
 ) -> Html {
-    let (length, font) = (
-        text_length(cell),
-        cell.label.as_ref().map_or(usual, |(_, size)| *size),
-    );
+    let length = text_length(cell);
+    let font = cell.label.as_ref().map_or(usual, |(_, size)| *size);
     let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.3) * font;
     let name = mark.filter(|name| {
         width >= WIDTH_FOR_TERM_EM * font
@@ -152,7 +149,8 @@ pub(super) fn applied_mark(x: f64, y: f64, radius: f64) -> Html {
 
 /// The frame across all logs. It has two parts if the nodes stand in two rows.
 pub(super) fn subject_frame(content: &Content) -> Option<Html> {
-    let (index, layout) = (content.subject?, &content.layout);
+    let index = content.subject?;
+    let layout = &content.layout;
     let row = content
         .rows
         .iter()

@@ -151,7 +151,8 @@ impl Measures {
             catalog_pitch,
             ..
         } = proportions;
-        let (is_narrow, least) = (size.width < NARROW_PX, least_font(kind, size));
+        let is_narrow = size.width < NARROW_PX;
+        let least = least_font(kind, size);
         let unit = least * zoom;
         // On a screen, the letters change less than the shapes.
         let (base, factor) = match kind {
@@ -219,18 +220,17 @@ impl Measures {
     }
 
     pub(super) fn set_log_rows(&mut self, rows: usize) {
-        (self.log_rows, self.log_height) = (rows, rows as f64 * self.pitch);
+        self.log_rows = rows;
+        self.log_height = rows as f64 * self.pitch;
     }
 
     /// Gives the catalogs as many more rows as fit into this height.
     pub(super) fn add_catalog_rows(&mut self, height: f64) {
-        let (catalog_pitch, highest) = (
-            self.catalog_height / self.catalog_rows as f64,
-            self.catalog_height + height,
-        );
+        let catalog_pitch = self.catalog_height / self.catalog_rows as f64;
+        let highest = self.catalog_height + height;
         while self.catalog_height + catalog_pitch <= highest {
-            (self.catalog_rows, self.catalog_height) =
-                (self.catalog_rows + 1, self.catalog_height + catalog_pitch);
+            self.catalog_rows = self.catalog_rows + 1;
+            self.catalog_height = self.catalog_height + catalog_pitch;
         }
     }
 

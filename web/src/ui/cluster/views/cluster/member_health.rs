@@ -29,7 +29,8 @@ pub(super) fn MemberHealth(props: &MemberHealthProps) -> Html {
     let MemberHealthProps { layout, report } = props;
     let states: Vec<_> = use_view(|view| view.frame.nodes.iter().map(|node| node.state).collect());
     let column = |(node, member): (NodeId, &MemberReport)| {
-        let (index, place) = (node.index(), layout.columns.get(node.index())?);
+        let index = node.index();
+        let place = layout.columns.get(node.index())?;
         let top = layout.rows[place.row].card;
         let end = layout.rows[place.row].end;
         let facts = [
@@ -42,12 +43,10 @@ pub(super) fn MemberHealth(props: &MemberHealthProps) -> Html {
         ];
         let start = layout.rows[place.row].log;
         let height = (end - start - 6.0) / facts.len() as f64;
-        let (large, small) = (
-            (height * 0.5).min(place.width / VALUE_EM),
-            (height * 0.3)
-                .min(place.width / NAME_EM)
-                .min(layout.measures.small),
-        );
+        let large = (height * 0.5).min(place.width / VALUE_EM);
+        let small = (height * 0.3)
+            .min(place.width / NAME_EM)
+            .min(layout.measures.small);
         let fact = |(line, (name, known)): (usize, (&'static str, Option<Fact>))| {
             let Fact { text, is_bad } = known?;
             Some(html! {

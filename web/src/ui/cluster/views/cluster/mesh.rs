@@ -70,7 +70,8 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
     // The figures are those of the newest moment.
     let measured = store.query(|session| {
         let figures = &session.program_checks()?.figures;
-        let (all, slowest) = (&figures.broadcasts, figures.slowest().filter(|_| is_live)?);
+        let all = &figures.broadcasts;
+        let slowest = figures.slowest().filter(|_| is_live)?;
         let links = figures
             .links
             .iter()
@@ -93,7 +94,8 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
     };
     let places = Places::new(frame, size);
     let node = |id: NodeId| {
-        let (state, Point { x, y }) = (frame.node(id)?.state, places.node(id)?);
+        let state = frame.node(id)?.state;
+        let Point { x, y } = places.node(id)?;
         let way = measured.as_ref().map(|known| known.slowest.ways.get(&id));
         let (class, name, below) = match (state, way) {
             (NodeState::Down | NodeState::Removed, _) => (
@@ -127,7 +129,8 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
                 workloads::seconds(seconds(later.took_us, 2)).text(),
             ),
         };
-        let (pressed, radius) = (store.clone(), places.radius);
+        let pressed = store.clone();
+        let radius = places.radius;
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if ["Enter", " "].contains(&&*event.key()) {
                 event.prevent_default();
@@ -179,7 +182,8 @@ fn links(frame: &Frame, places: &Places, measured: Option<&Measured>) -> Html {
         let load = measured.and_then(|known| known.links.get(&(low, high))).copied();
         let is_near = frame.topology.links(low, high, count);
         let is_plain = is_near && (frame.topology != Topology::Total || frame.nodes.len() <= MAX_COLUMNS);
-        let (from, to) = (places.node(low)?, places.node(high)?);
+        let from = places.node(low)?;
+        let to = places.node(high)?;
         let is_cut = frame.links.get(low, high).cut || frame.links.get(high, low).cut;
         let class = classes!("mesh-link", (!is_near).then_some("other"), is_cut.then_some("cut"));
         let width = load.map_or(2.0, |messages| (messages * 4.0).clamp(1.0, 12.0));
@@ -222,10 +226,8 @@ fn MeshFlights(props: &MeshFlightsProps) -> Html {
                 is_reply: bool,
                 kind: Option<String>| {
         let Point { x, y } = places.between(from, to, part);
-        let (enter, leave) = (
-            on_point.reform(move |_: PointerEvent| Some(sent)),
-            on_point.reform(|_: PointerEvent| None),
-        );
+        let enter = on_point.reform(move |_: PointerEvent| Some(sent));
+        let leave = on_point.reform(|_: PointerEvent| None);
         html! {
             <g key={sent.0} class={classes!("mesh-message", is_reply.then_some("reply"))} data-testid="mesh-message"
                 transform={format!("translate({x:.1} {y:.1})")} onpointerenter={enter} onpointerleave={leave}>
@@ -250,7 +252,8 @@ fn MeshFlights(props: &MeshFlightsProps) -> Html {
         ))
     });
     let with_services = calls.filter_map(|flight| {
-        let (message, service): (_, Service) = (&flight.message, flight.message.service);
+        let message = &flight.message;
+        let service: Service = flight.message.service;
         let (node, other) = places
             .node(flight.node)
             .zip(places.services.get(&service).copied())?;

@@ -36,7 +36,8 @@ impl Places {
         } else {
             SERVICES_PX.min(size.height / 4.0)
         };
-        let (width, height) = (size.width - 16.0, size.height - below);
+        let width = size.width - 16.0;
+        let height = size.height - below;
         let parts = parts(frame.topology, frame.nodes.len());
         let nodes: Vec<Point> = parts
             .iter()
@@ -74,7 +75,8 @@ impl Places {
 
     /// Where a message is after a part of its way from edge to edge. It keeps to the right of the link.
     pub(super) fn between(&self, from: Point, to: Point, part: f64) -> Point {
-        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let dx = to.x - from.x;
+        let dy = to.y - from.y;
         let length = dx.hypot(dy).max(1.0);
         let along = (self.radius + (length - 2.0 * self.radius) * part) / length;
         let aside = 6.0 / length;
@@ -94,10 +96,12 @@ fn middle(place: usize, count: usize) -> f64 {
 fn parts(topology: Topology, count: usize) -> Vec<(f64, f64)> {
     if let Some(children) = topology.children() {
         let mut levels = Vec::new();
-        let (mut left, mut room) = (count, 1);
+        let mut left = count;
+        let mut room = 1;
         while left > 0 {
             levels.push(left.min(room));
-            (left, room) = (left.saturating_sub(room), room * children);
+            left = left.saturating_sub(room);
+            room = room * children;
         }
         let rows = levels.iter().enumerate();
         // In a long row, every other node stands lower, so that all can be larger.
@@ -124,7 +128,8 @@ fn parts(topology: Topology, count: usize) -> Vec<(f64, f64)> {
     }
     let columns = Topology::row_length(count);
     let place = |index: usize| {
-        let (row, column) = (index / columns, index % columns);
+        let row = index / columns;
+        let column = index % columns;
         let angle = TAU * index as f64 / count as f64;
         match topology {
             Topology::Total if (3..=MAX_IN_RING).contains(&count) => {

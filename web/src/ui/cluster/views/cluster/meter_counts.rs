@@ -65,7 +65,8 @@ pub(super) fn votes(frame: &Frame, node: &NodeFrame, role: Role) -> Count {
 
 /// The nodes that have an entry of the leader, and whether it is committed. `None` if no entry is being counted.
 pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
-    let (meter, system) = (meter_of(view, leader.node)?, view.setup.system_kind());
+    let meter = meter_of(view, leader.node)?;
+    let system = view.setup.system_kind();
     let entry = leader.entry(meter.index)?;
     let known = words::KnownKeys::of(&view.frame);
     let name = match Subject::of_entry(entry) {
@@ -132,7 +133,8 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
 
 /// The nodes that have confirmed a leader for a read.
 pub(super) fn confirmations(leader: &NodeFrame, by: &[NodeId]) -> Count {
-    let (configuration, name) = (&leader.configuration, texts::story_lines::meter_read());
+    let configuration = &leader.configuration;
+    let name = texts::story_lines::meter_read();
     let full = boxes_with_tally(configuration, by, &|Tally { count, of }| {
         phrase!(texts::story_lines::MeterConfirmed, count, of).text()
     });

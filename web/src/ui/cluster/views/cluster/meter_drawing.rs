@@ -133,9 +133,11 @@ fn draw_form(measures: &Measures, form: &[Part], boxes: Boxes, room: Area) -> Op
     {
         return None;
     }
-    let (middle, mut bottom) = (room.middle().x, room.y);
+    let middle = room.middle().x;
+    let mut bottom = room.y;
     let parts = form.iter().zip(sizes).map(|(part, (widest, height_em))| {
-        let (top, font) = (bottom, widest.min(largest));
+        let top = bottom;
+        let font = widest.min(largest);
         bottom += height_em * largest;
         match part {
             Part::Text(text, class) if *class != RESERVED => html! {

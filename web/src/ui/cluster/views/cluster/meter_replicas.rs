@@ -29,7 +29,8 @@ pub(crate) struct Replicas {
 /// The meter of the entry that the caption is about, or else of the newest one. It stays until all running nodes have
 /// applied the entry or its story has ended, and while the run is paused at a stop about it.
 pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
-    let (frame, system) = (&view.frame, view.setup.system_kind());
+    let frame = &view.frame;
+    let system = view.setup.system_kind();
     let leader = frame
         .node(node)
         .filter(|own| own.role() == Some(Role::Leader) && system != SystemKind::Redis)?;
@@ -68,10 +69,8 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
         });
     let index = entry.index();
     let has_entry = |other: &&Rc<NodeFrame>| other.has_on_disk(index, entry.term());
-    let (configuration, is_paper) = (
-        counting.map_or(&leader.configuration, |(previous, _)| previous),
-        system == SystemKind::Raft,
-    );
+    let configuration = counting.map_or(&leader.configuration, |(previous, _)| previous);
+    let is_paper = system == SystemKind::Raft;
     let mut running = frame.nodes.iter().filter(|other| {
         other.role().is_some() && (!is_paper || configuration.is_voter(other.node))
     });

@@ -44,7 +44,8 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         use_view(move |view| (appearance(view, id), view.voice, view.setup.system_kind()));
     let unknown_role = use_view(move |view| unknown_role(view, id));
     let is_named = use_view(move |view| is_named(view, id));
-    let (store, named) = (use_store(), use_named());
+    let store = use_store();
+    let named = use_named();
     let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
         return html! { <g /> };
     };
@@ -91,7 +92,8 @@ fn appearance(view: &View, id: NodeId) -> Option<NodeAppearance> {
     let mut look = NodeAppearance::of(&view.frame, view.frame.node(id)?);
     // The terms of different clusters say nothing about each other.
     if view.report().is_some_and(|report| report.is_mixed()) {
-        (look.outdated, look.marks_term) = (false, false);
+        look.outdated = false;
+        look.marks_term = false;
     }
     Some(look)
 }

@@ -68,7 +68,8 @@ impl NodeLabel {
                 font: least,
             })
         };
-        let (role_width, term_width) = (width(&role), width(&term));
+        let role_width = width(&role);
+        let term_width = width(&term);
         // Where only one of them has room, it matters more that a node is down or still joining.
         let prefers_role = term.is_none()
             || look.state.is_down()
@@ -150,7 +151,8 @@ impl NodeLabel {
 impl Line {
     fn draw(&self, class: &'static str, worn: Option<u64>) -> Html {
         let Self { x, y, font, .. } = *self;
-        let (width, height) = ((text_em(&self.text) + 0.5) * font, 1.2 * font);
+        let width = (text_em(&self.text) + 0.5) * font;
+        let height = 1.2 * font;
         // The space separates the lines for screen readers.
         html! {
             <>

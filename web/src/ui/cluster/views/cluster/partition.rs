@@ -112,7 +112,8 @@ fn side(layout: &Layout, index: usize, area: Area, voters: SideVoters, system: S
 
 /// “3 of 5 voters” and “a majority”, or as much of that as has room.
 fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) -> Option<Html> {
-    let (place, up) = (layout.side_title(index)?, voters.up);
+    let place = layout.side_title(index)?;
+    let up = voters.up;
     let short = words::views::side(up, voters.is_old);
     let long = if voters.is_old {
         short.clone()

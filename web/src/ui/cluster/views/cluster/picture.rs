@@ -92,7 +92,8 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let fitted = use_answer().map(|answer| (Fit::of(&answer, layout), answer));
     let detail = fitted.as_ref().map(|(fit, _)| fit.detail);
     let real_cluster = use_view(|view| view.report().cloned());
-    let (width, height) = (layout.size.width, layout.size.height);
+    let width = layout.size.width;
+    let height = layout.size.height;
     let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
     let each_node = |draw: &dyn Fn(NodeId) -> Html| ids.iter().copied().map(draw).collect::<Html>();
     let has_catalogs = layout.has_catalogs && real_cluster.is_none();
@@ -159,7 +160,8 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
 /// What the columns show. It is worked out again only when the logs, the catalogs or the interest in them change.
 #[hook]
 fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
-    let (store, all_keys) = (use_store(), use_mut_ref(KeyIndex::default));
+    let store = use_store();
+    let all_keys = use_mut_ref(KeyIndex::default);
     let inputs = (
         use_view(Fingerprint::of),
         Rc::clone(usual),
@@ -169,7 +171,8 @@ fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
     );
     use_memo(inputs, |(_, layout, named, focus, browsing)| {
         let view = store.view();
-        let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
+        let frame = Fingerprint::frame(&view);
+        let typed = Fingerprint::typed_key(&view);
         all_keys.borrow_mut().update(frame);
         Content::of(
             frame,

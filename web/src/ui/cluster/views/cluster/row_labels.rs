@@ -63,7 +63,8 @@ fn room(layout: &Layout) -> f64 {
 }
 
 fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>) -> Html {
-    let (measures, title) = (&layout.measures, texts::views::log());
+    let measures = &layout.measures;
+    let title = texts::views::log();
     let title_font = fitting_font(
         bold_em(title),
         room(layout),
@@ -108,7 +109,8 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
 
 /// The indexes in a row. A long range gives up its start, which follows from the row above.
 fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
-    let (sizes, last) = ((layout.measures.least, row.font?), row.indexes.end());
+    let sizes = (layout.measures.least, row.font?);
+    let last = row.indexes.end();
     [words::views::indexes(&row.indexes), format!("–{last}")].into_iter().find_map(|text| {
         let font = fitting_font(text_em(&text), room(layout), sizes)?;
         let y = nodes.log + row.y + row.height / 2.0;

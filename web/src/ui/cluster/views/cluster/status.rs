@@ -157,7 +157,8 @@ impl Status {
 
 /// How long a node's election timer still runs, if its heartbeats are overdue.
 fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
-    let (timer, options) = (timer_arc::shown(view, node)?, &view.setup.options);
+    let timer = timer_arc::shown(view, node)?;
+    let options = &view.setup.options;
     let heartbeat_us = view.frame.raft_settings().heartbeat_us().map_or(
         options.tick_us * u64::from(options.heartbeat_ticks),
         Micros::from,

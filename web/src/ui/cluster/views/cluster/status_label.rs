@@ -23,7 +23,8 @@ pub(super) fn draw(
     onclick: Option<Callback<MouseEvent>>,
 ) -> Option<Html> {
     // The label keeps clear of a meter above it, unless it could not be read then.
-    let (lowest, usual) = (1.2 * measures.least, measures.status - 2.0);
+    let lowest = 1.2 * measures.least;
+    let usual = measures.status - 2.0;
     let height = Some(usual.min(front.height - 1.0).max(lowest))
         .filter(|own| *own <= usual.min(front.height + 2.0))?;
     let sizes = (measures.least, (height * 0.75).max(measures.least));
@@ -34,11 +35,9 @@ pub(super) fn draw(
             fitting_font(bold_em(text) + PADDING_EM, front.width, sizes)?,
         ))
     })?;
-    let (width, x, y) = (
-        (bold_em(text) + PADDING_EM) * font,
-        front.middle().x,
-        front.bottom() - height / 2.0,
-    );
+    let width = (bold_em(text) + PADDING_EM) * font;
+    let x = front.middle().x;
+    let y = front.bottom() - height / 2.0;
     Some(html! {
         <g class={classes!("node-status", status.class(), onclick.is_some().then_some("asks"))}
             data-testid={format!("status-{}", node.number())} {onclick}>

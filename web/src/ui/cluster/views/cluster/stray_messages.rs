@@ -47,9 +47,11 @@ pub(super) fn StrayMessages(props: &StrayMessagesProps) -> Html {
 /// The end of the message, below the node on its left.
 fn draw(node: NodeId, stray: &StrayMessage, layout: &Layout) -> Option<Html> {
     let center = layout.center(node.index())?;
-    let (radius, scale) = (layout.measures.radius, layout.measures.scale());
+    let radius = layout.measures.radius;
+    let scale = layout.measures.scale();
     let away = |times: f64| (center.x - radius * times, center.y + radius * times * 0.7);
-    let ((from_x, from_y), (x, y)) = (away(0.8), away(1.3));
+    let (from_x, from_y) = away(0.8);
+    let (x, y) = away(1.3);
     let name = words::views::to_nobody(&stray.kind, &stray.receiver);
     // The receiver has the room up to the node on the left.
     let column = layout.columns.get(node.index())?;
@@ -60,7 +62,8 @@ fn draw(node: NodeId, stray: &StrayMessage, layout: &Layout) -> Option<Html> {
     let edge = others
         .map(|other| other.middle() + radius)
         .fold(0.0, f64::max);
-    let (font, end) = (layout.measures.log, 13.0 * scale);
+    let font = layout.measures.log;
+    let end = 13.0 * scale;
     let label =
         words::views::no_such_receiver(&stray.receiver, letters(x - end - edge - 4.0, font));
     Some(html! {

@@ -87,7 +87,9 @@ impl Card {
     fn spoken(&self) -> String {
         let named = self.message.fields.iter();
         let values = named.map(|Field { name, value }| format!("{name} {value}"));
-        let (message, from, to) = (self.message.name, self.from, list(self.to.iter().copied()));
+        let message = self.message.name;
+        let from = self.from;
+        let to = list(self.to.iter().copied());
         let title = phrase!(texts::logs_view::Message, message, from, to).text();
         texts::series([title].into_iter().chain(values)).text()
     }

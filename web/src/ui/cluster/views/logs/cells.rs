@@ -75,16 +75,19 @@ fn deleted(layout: &Layout, node: &NodeFrame) -> Html {
         .filter(|step| step.node == node.node && step.received().is_some());
     let columns = layout.columns.iter().filter(|column| !column.is_fold());
     let cells = columns.filter_map(|column| {
-        let (step, index) = (step?, column.first);
+        let step = step?;
+        let index = column.first;
         let term = step.before.entry(index)?.term();
         let is_kept = step.after.entry(index).is_some_and(|entry| entry.term() == term);
         if is_kept || index < step.after.first_index {
             return None;
         }
-        let (below, font) = (area(layout, column), (layout.log_font * 0.62).max(layout.heights.least));
+        let below = area(layout, column);
+        let font = (layout.log_font * 0.62).max(layout.heights.least);
         let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
         // The small cell ends above the letters of the entry that has taken its place.
-        let (bottom, height) = ((below.y + font * 0.5).min(-layout.log_font * 0.42), font * 1.1);
+        let bottom = (below.y + font * 0.5).min(-layout.log_font * 0.42);
+        let height = font * 1.1;
         let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
         let middle = small.middle();
         Some(html! {
@@ -98,7 +101,8 @@ fn deleted(layout: &Layout, node: &NodeFrame) -> Html {
 }
 
 fn area(layout: &Layout, column: &Column) -> Area {
-    let ((left, width), gap) = (layout.span(column), GAP_EM * layout.log_font);
+    let (left, width) = layout.span(column);
+    let gap = GAP_EM * layout.log_font;
     let height = layout.heights.cell();
     Area {
         x: left + gap / 2.0,
@@ -160,11 +164,9 @@ fn cell(
     entry: &LogEntry,
     on_entry: &Callback<EntryId>,
 ) -> Html {
-    let (id, area, named) = (
-        EntryId::of(entry),
-        area(layout, column),
-        &layout.focus.named,
-    );
+    let id = EntryId::of(entry);
+    let area = area(layout, column);
+    let named = &layout.focus.named;
     let value = label(
         &layout.frame,
         entry,
@@ -220,7 +222,8 @@ fn cell(
 /// What a node has of the entries in a fold. It looks like `newest`, the last of them, and has its colour if all are of
 /// one term.
 fn fold(layout: &Layout, node: &NodeFrame, column: &Column, newest: &LogEntry) -> Html {
-    let (first, last) = (column.first.max(node.first_index), newest.index());
+    let first = column.first.max(node.first_index);
+    let last = newest.index();
     let is_one_term = node.entry(first).map(LogEntry::term) == Some(newest.term());
     let class = classes!(
         "chip",
@@ -229,7 +232,8 @@ fn fold(layout: &Layout, node: &NodeFrame, column: &Column, newest: &LogEntry) -
         (last > node.commit).then_some("uncommitted"),
     );
     let area = area(layout, column);
-    let (x, step) = (area.middle().x, layout.log_font * 0.3);
+    let x = area.middle().x;
+    let step = layout.log_font * 0.3;
     html! {
         <g key={column.first} {class} data-first={first.to_string()} data-last={last.to_string()}>
             <title>{ phrase!(texts::logs_view::FoldHint, first, last).text() }</title>
@@ -279,7 +283,8 @@ fn snapshot(layout: &Layout, node: &NodeFrame) -> Option<Html> {
 fn saved(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     let last = undiscarded(node)?;
     let (left, width) = layout.span(layout.column_of(last).or(layout.columns.last())?);
-    let (x, height) = (layout.log_left - 1.0, layout.heights.cell() * 1.24);
+    let x = layout.log_left - 1.0;
+    let height = layout.heights.cell() * 1.24;
     let block = Area {
         x,
         y: -height / 2.0,
@@ -326,7 +331,8 @@ pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
 /// fold has its number beside it.
 fn marks(layout: &Layout, node: &NodeFrame) -> Html {
     let cell = layout.heights.cell();
-    let (y, size) = (cell * 0.58, cell * 0.27);
+    let y = cell * 0.58;
+    let size = cell * 0.27;
     let font = (size * 1.25).max(layout.heights.least);
     let middle = |index: u64| {
         layout

@@ -108,7 +108,8 @@ impl<'a> Planner<'a> {
                 }
             }
         }
-        let (tight, roomy) = (kept.width_em(self.tight_em), kept.width_em(roomy_em));
+        let tight = kept.width_em(self.tight_em);
+        let roomy = kept.width_em(roomy_em);
         let stretch = ((room_em - tight) / (roomy - tight).max(0.01)).clamp(0.0, 1.0);
         kept.columns(self.tight_em + (roomy_em - self.tight_em) * stretch)
     }
@@ -167,7 +168,8 @@ impl Kept {
 
     fn columns(&self, plain_em: f64) -> Vec<Column> {
         let mut columns = Vec::with_capacity(2 * self.0.len());
-        let (mut next, mut left_em) = (1, 0.0);
+        let mut next = 1;
+        let mut left_em = 0.0;
         let mut push = |first: u64, last: u64, label_em: Option<f64>| {
             let usual_em = if first < last {
                 FOLD_EM
@@ -234,7 +236,8 @@ mod tests {
     #[test]
     fn a_long_log_is_read_no_more_often_than_a_short_one() {
         let reads = |last: u64| {
-            let (wishes, count) = (wishes(last), Cell::new(0));
+            let wishes = wishes(last);
+            let count = Cell::new(0);
             let label_em = |_| {
                 count.set(count.get() + 1);
                 Some(5.0)

@@ -83,7 +83,9 @@ impl Lane {
     /// The point at a part of the way.
     pub(super) fn at(&self, from: NodeId, to: NodeId, part: f64) -> Point {
         let [a, b, c, d] = self.curve(from, to);
-        let (first, second, third) = (a.toward(b, part), b.toward(c, part), c.toward(d, part));
+        let first = a.toward(b, part);
+        let second = b.toward(c, part);
+        let third = c.toward(d, part);
         first
             .toward(second, part)
             .toward(second.toward(third, part), part)

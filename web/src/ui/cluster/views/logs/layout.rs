@@ -163,7 +163,8 @@ impl Layout {
             .max(heights.least);
         let placed = |fields: Vec<Field>, start: f64| {
             fields.into_iter().scan(start, move |next, field| {
-                let (from, own) = (*next, width(&field));
+                let from = *next;
+                let own = width(&field);
                 *next += own;
                 Some(Placed {
                     field,
@@ -242,9 +243,8 @@ impl Layout {
 /// text names.
 fn fitting_key_chars(frame: &Frame, focus: &Focus, known: &KnownKeys, width_em: f64) -> usize {
     let fits = |chars: &usize| {
-        let (wishes, label) = (focus.wishes(frame), |index| {
-            label_em(frame, index, &focus.named, known, *chars)
-        });
+        let wishes = focus.wishes(frame);
+        let label = |index| label_em(frame, index, &focus.named, known, *chars);
         let (essential_em, useful_em) = Planner::new(&wishes, 0, &label).needed_em();
         if *chars > SHORT_KEY_CHARS {
             frame.workload.clients == 0 && useful_em <= width_em * KEYED_SHARE
@@ -271,7 +271,8 @@ fn fitting_fields(
     heights: &Heights,
     room: f64,
 ) -> [Vec<Field>; 2] {
-    let (frame, system) = (Fingerprint::frame(view), view.setup.system_kind());
+    let frame = Fingerprint::frame(view);
+    let system = view.setup.system_kind();
     let is_presented = kind == DisplayKind::Projected || view.page == PageView::Presenting;
     let has_roles = kind == DisplayKind::Projected && !heights.is_narrow();
     let roles = has_roles.then(|| Field::roles(frame, view.voice, system));

@@ -88,10 +88,8 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
         height: side,
     };
     let centred = |of: Sign| html! { <g transform="translate(-11 0)">{ sign(of, 18.0) }</g> };
-    let (cell, letter) = (
-        square(22.0),
-        |text: &'static str| html! { <text dy="0.36em">{ text }</text> },
-    );
+    let cell = square(22.0);
+    let letter = |text: &'static str| html! { <text dy="0.36em">{ text }</text> };
     let all = [
         (Mark::NextIndex, centred(Sign::Next)),
         (Mark::MatchIndex, centred(Sign::Match)),
@@ -201,7 +199,8 @@ fn sign(sign: Sign, font: f64) -> Html {
         width: side,
         height: side,
     };
-    let (x, size) = (side * 0.6, font * 0.75);
+    let x = side * 0.6;
+    let size = font * 0.75;
     match sign {
         Sign::Next => triangle(x, -size / 2.0, size),
         Sign::Match => dot(x, -size / 2.0, size),

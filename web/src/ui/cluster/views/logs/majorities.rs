@@ -37,7 +37,8 @@ fn count(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
         ));
     }
     let own = leader?;
-    let (node, index) = (own.node, own.last_index());
+    let node = own.node;
+    let index = own.last_index();
     // Counting replicas commits no entry of an earlier term, so a new leader shows its votes. A leader from a table has no votes.
     if own.term_at(index) != Some(own.term) {
         return (own.votes.len() > 1)
@@ -62,7 +63,8 @@ fn completed(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
             && step.changes.is_empty()
             && step.after.commit > step.before.commit
     })?;
-    let (node, index) = (step.node, step.after.commit.min(step.before.last_index()));
+    let node = step.node;
+    let index = step.after.commit.min(step.before.last_index());
     let earlier = step
         .progress_before
         .iter()
@@ -80,7 +82,8 @@ pub(super) fn draw(layout: &Layout) -> Option<Html> {
     let heights = &layout.heights;
     let y = heights.majorities.filter(|_| !layout.is_asking)?;
     let (node, heading, counted) = completed(layout).or_else(|| count(layout))?;
-    let (old, new) = (&node.configuration.outgoing, &node.configuration.voters);
+    let old = &node.configuration.outgoing;
+    let new = &node.configuration.voters;
     let groups = [old, new]
         .into_iter()
         .enumerate()
@@ -96,7 +99,8 @@ pub(super) fn draw(layout: &Layout) -> Option<Html> {
             (group, tally, said)
         })
         .collect();
-    let (title, font) = (heading.text(), (heights.small * 0.9).max(heights.least));
+    let title = heading.text();
+    let font = (heights.small * 0.9).max(heights.least);
     let width = |text: &str| (text_em(text) + 2.0 * SPACE_EM) * font;
     let words = width(&title) + meters.iter().map(|(.., said)| width(said)).sum::<f64>();
     let boxes = ((old.len() + new.len()) as f64 * BOX_EM + 2.0 * SPACE_EM) * font;
@@ -112,7 +116,8 @@ pub(super) fn draw(layout: &Layout) -> Option<Html> {
         voters.sort_by_key(|voter| !counted.contains(voter));
         let names: Vec<String> = voters.iter().map(NodeId::to_string).collect();
         let shape = MeterShape { pitch: (BOX_EM * font, 1.7 * font), per_row: tally.of, font };
-        let (start, indent) = (x, if has_boxes { shape.width() + SPACE_EM * font } else { 0.0 });
+        let start = x;
+        let indent = if has_boxes { shape.width() + SPACE_EM * font } else { 0.0 };
         x += indent + width(&said);
         html! {
             <g class={classes!("tally", (tally.count >= tally.majority()).then_some("yes"))}

@@ -60,15 +60,19 @@ pub(super) fn cut_text((from, to, is_mutual): (NodeId, NodeId, bool)) -> String 
 
 /// The sides and the cut links. The sentences of the rows say the same.
 pub(super) fn faults(layout: &Layout) -> Html {
-    let (heights, lane) = (&layout.heights, layout.lane());
+    let heights = &layout.heights;
+    let lane = layout.lane();
     let nodes: Vec<NodeId> = layout.frame.nodes.iter().map(|node| node.node).collect();
     let neighbours = nodes.chunk_by(|one, next| side_of(layout, *one) == side_of(layout, *next));
     let bars = neighbours.filter_map(|run| {
         let side = side_of(layout, run[0])?;
         let voters = SideVoters::of(&layout.frame, &layout.sides.groups[side], layout.sides.bridge);
-        let (first, last) = (run[0].index(), run[run.len() - 1].index());
-        let (top, bottom) = (heights.middle(first), heights.middle(last));
-        let (width, half) = (heights.small * 1.25, heights.band() / 2.0);
+        let first = run[0].index();
+        let last = run[run.len() - 1].index();
+        let top = heights.middle(first);
+        let bottom = heights.middle(last);
+        let width = heights.small * 1.25;
+        let half = heights.band() / 2.0;
         let members: Vec<_> = run.iter().map(NodeId::to_string).collect();
         Some(html! {
             <g class={classes!("side", if voters.is_majority { "yes" } else { "no" })} data-side={members.join(" ")}>
@@ -104,7 +108,8 @@ pub(super) fn faults(layout: &Layout) -> Html {
     let received = layout.step.as_ref().and_then(|step| step.received());
     let arrival = received.map(|message| {
         let Packet { from, to, .. } = message.packet;
-        let (Point { x, y }, head) = (lane.at(from, to, 1.0), heights.font * 0.42);
+        let Point { x, y } = lane.at(from, to, 1.0);
+        let head = heights.font * 0.42;
         html! {
             <g class="arrival" stroke-width={px(heights.font * 0.1)}>
                 <path d={lane.path(from, to)} />
@@ -163,7 +168,8 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     }
     let marks = messages.into_iter().enumerate().map(|(number, message)| {
         let MovingMessage { sent, packet, flag, .. } = message;
-        let (Packet { from, to, .. }, Point { x, y }) = (packet, places[number]);
+        let Packet { from, to, .. } = packet;
+        let Point { x, y } = places[number];
         let class = classes!(
             (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
             (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),

@@ -18,7 +18,8 @@ use super::network::{cut_links, cut_text, side_of};
 const MAX_TERMS: usize = 6;
 
 pub(super) fn row(layout: &Layout, node: &NodeFrame) -> String {
-    let (id, term) = (node.node, node.term);
+    let id = node.node;
+    let term = node.term;
     let mut said = vec![match node.vote {
         Some(candidate) => phrase!(logs_view::Voted, node = id, term, candidate),
         None => phrase!(logs_view::NotVoted, node = id, term),
@@ -68,7 +69,8 @@ pub(super) fn row(layout: &Layout, node: &NodeFrame) -> String {
 }
 
 fn log(layout: &Layout, node: &NodeFrame) -> Vec<Phrase> {
-    let (frame, last) = (&layout.frame, node.last_index());
+    let frame = &layout.frame;
+    let last = node.last_index();
     let mut said = Vec::new();
     if node.first_index > 1 {
         said.push(logs_view::snapshot_hint(node.first_index - 1));

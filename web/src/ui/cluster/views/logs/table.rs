@@ -72,7 +72,8 @@ fn band(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     node.role().filter(|role| *role != Role::Follower)?;
     let heights = &layout.heights;
     let outdated = is_outdated(&layout.frame, node).then_some("outdated");
-    let (x, height) = (layout.badges, heights.band());
+    let x = layout.badges;
+    let height = heights.band();
     Some(html! {
         <rect class={classes!("band", state_class(node.state), outdated)} x={px(x)}
             y={px(heights.middle(node.node.index()) - height / 2.0)}
@@ -82,10 +83,8 @@ fn band(layout: &Layout, node: &NodeFrame) -> Option<Html> {
 
 fn header(layout: &Layout) -> Html {
     let heights = &layout.heights;
-    let (upper, lower) = (
-        px(heights.header_line(true)),
-        px(heights.header_line(false)),
-    );
+    let upper = px(heights.header_line(true));
+    let lower = px(heights.header_line(false));
     let font = (heights.small * 1.07)
         .min(layout.log_font * INDEX_EM)
         .max(heights.least);
@@ -148,7 +147,8 @@ fn catalog_headings(layout: &Layout) -> Option<Html> {
             _ => None,
         })
         .collect();
-    let (first, last) = (columns.first()?.0, columns.last()?.0);
+    let first = columns.first()?.0;
+    let last = columns.last()?.0;
     let width = last.left + last.width - first.left;
     let shown: Vec<_> = columns.iter().map(|(_, key, _)| Rc::clone(key)).collect();
     let hidden = hidden_keys(&layout.frame, &shown);
@@ -197,7 +197,8 @@ fn modified(layout: &Layout) -> Option<Html> {
     if layout.broken_rules.is_empty() {
         return None;
     }
-    let (heights, short) = (&layout.heights, texts::views::modified());
+    let heights = &layout.heights;
+    let short = texts::views::modified();
     let whole = format!(
         "{} {}",
         texts::views::modified_by(short).text(),
@@ -247,7 +248,8 @@ fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) ->
         "askable",
         asking.is_chosen(node.node, key).then_some("asked"),
     );
-    let (height, inset) = (layout.heights.cell() * 0.94, layout.heights.font * 0.14);
+    let height = layout.heights.cell() * 0.94;
+    let inset = layout.heights.font * 0.14;
     let onclick = asking.onclick(node.node, key);
     html! {
         <g {class} {onclick} data-testid={format!("catalog-{}", node.node.number())}>
@@ -304,7 +306,8 @@ fn selector(layout: &Layout, node: &NodeFrame, on_select: &Callback<NodeId>) -> 
             select.emit(());
         }
     });
-    let (x, radius) = (placed.left + placed.width / 2.0, placed.width * 0.42);
+    let x = placed.left + placed.width / 2.0;
+    let radius = placed.width * 0.42;
     let label = texts::logs_view::select(leader).text();
     Some(html! {
         <g class="selector" role="button" tabindex="0" aria-pressed={is_selected.to_string()} aria-label={label.clone()}

@@ -215,12 +215,10 @@ impl Diagram {
 
     /// An arrow to the next box, or a loop that rises above this many lines of their labels.
     fn above(&self, ends: (DiagramRole, DiagramRole), text: &'static str, lines: f64) -> Arrow {
-        let (from, to, font, (middle, room)) = (
-            self.place(ends.0),
-            self.place(ends.1),
-            self.font,
-            self.span(ends),
-        );
+        let from = self.place(ends.0);
+        let to = self.place(ends.1);
+        let font = self.font;
+        let (middle, room) = self.span(ends);
         let (xs, rise, label) = if from == to {
             (
                 [middle - 0.6 * font, middle + 0.6 * font],
@@ -260,12 +258,10 @@ impl Diagram {
         text: &'static str,
         is_sparse: bool,
     ) -> Arrow {
-        let (from, to, font, edge) = (
-            self.place(ends.0),
-            self.place(ends.1),
-            self.font,
-            self.top + self.height,
-        );
+        let from = self.place(ends.0);
+        let to = self.place(ends.1);
+        let font = self.font;
+        let edge = self.top + self.height;
         let inner = self.pre_vote_lanes();
         let ([start, end], depth) = match ends {
             (DiagramRole::PreCandidate, DiagramRole::Follower) => ([0.3, 0.8], 0.0),
@@ -299,7 +295,8 @@ impl Diagram {
 
     /// The middle and the size of the cell for one of `count` tokens in a box.
     pub(super) fn cell(&self, station: DiagramRole, number: usize, count: usize) -> (Point, Size) {
-        let (place, title) = (self.place(station), 1.8 * self.font);
+        let place = self.place(station);
+        let title = 1.8 * self.font;
         let size = |columns: usize| Size {
             width: (place.width - 4.0) / columns as f64,
             height: (self.height - title - 4.0) / count.div_ceil(columns) as f64,

@@ -30,10 +30,8 @@ pub(super) struct RolesPictureProps {
 
 /// The paper's three roles, and the other stations that apply at the moment.
 fn stations(view: &View) -> Vec<DiagramRole> {
-    let (nodes, lit) = (
-        &view.throttled.frame.nodes,
-        view.throttled.insight.transitions.first(),
-    );
+    let nodes = &view.throttled.frame.nodes;
+    let lit = view.throttled.insight.transitions.first();
     let is_used = |wanted| {
         nodes.iter().any(|node| DiagramRole::of(node) == wanted)
             || lit.is_some_and(|it| it.from == wanted || it.to == wanted)
@@ -57,7 +55,8 @@ fn stations(view: &View) -> Vec<DiagramRole> {
 
 #[component]
 pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
-    let (size, least) = (props.size, least_font(props.kind, props.size));
+    let size = props.size;
+    let least = least_font(props.kind, props.size);
     let (all, transitions) =
         use_view(|view| (stations(view), view.throttled.insight.transitions.clone()));
     let nodes: Vec<(NodeId, DiagramRole)> = use_view(|view| {
@@ -121,16 +120,17 @@ fn station_box(diagram: &Diagram, place: Place) -> Html {
 
 fn arrow(drawn: &Arrow, font: f64) -> Html {
     let [start, first, second, tip] = drawn.points;
-    let (down, across) = ((first.y - start.y).signum(), second.x - first.x);
-    let (bend, head) = ((0.7 * font).min(across.abs() / 2.0), 0.55 * font);
-    let (dx, dy) = (bend * across.signum(), bend * down);
-    let (x0, y0, y1, x1, neck) = (
-        start.x,
-        start.y,
-        first.y - dy,
-        second.x - dx,
-        tip.y + down * head,
-    );
+    let down = (first.y - start.y).signum();
+    let across = second.x - first.x;
+    let bend = (0.7 * font).min(across.abs() / 2.0);
+    let head = 0.55 * font;
+    let dx = bend * across.signum();
+    let dy = bend * down;
+    let x0 = start.x;
+    let y0 = start.y;
+    let y1 = first.y - dy;
+    let x1 = second.x - dx;
+    let neck = tip.y + down * head;
     let shaft = format!(
         "M{x0:.1} {y0:.1}V{y1:.1}q0 {dy:.1} {dx:.1} {dy:.1}H{x1:.1}q{dx:.1} 0 {dx:.1} {:.1}V{neck:.1}",
         -dy
@@ -142,7 +142,8 @@ fn arrow(drawn: &Arrow, font: f64) -> Html {
         tip.x - 0.6 * head,
         1.2 * head
     );
-    let ((from, to), (lines, corner)) = (drawn.ends, &drawn.label);
+    let (from, to) = drawn.ends;
+    let (lines, corner) = &drawn.label;
     let said = phrase!(
         roles::Arrow,
         from = station(from),

@@ -47,7 +47,8 @@ pub(super) fn Token(props: &TokenProps) -> Html {
         way,
         ..
     } = *props;
-    let (store, body) = (use_store(), use_node_ref());
+    let store = use_store();
+    let body = use_node_ref();
     let found = use_view(move |view| {
         Some(NodeAppearance::of(
             &view.throttled.frame,
@@ -60,10 +61,8 @@ pub(super) fn Token(props: &TokenProps) -> Html {
             has_majority_on_its_side(&view.throttled.frame, id),
         )
     });
-    let (small, radius) = (
-        (0.82 * font).max(least),
-        token_radius(cell, font).max(0.8 * least),
-    );
+    let small = (0.82 * font).max(least);
+    let radius = token_radius(cell, font).max(0.8 * least);
     let has_term = cell.height >= 2.2 * radius + small;
     let at = Point::new(
         middle.x,
@@ -137,7 +136,8 @@ fn has_majority_on_its_side(frame: &Frame, node: NodeId) -> Option<bool> {
 
 /// The background of a token during a partition, which matches that of its side in the Cluster view. A cross marks a minority.
 fn side_mark(has_majority: bool, radius: f64, font: f64) -> Html {
-    let (corner, width) = (px(-1.32 * radius), px(2.64 * radius));
+    let corner = px(-1.32 * radius);
+    let width = px(2.64 * radius);
     html! {
         <g class={classes!("side", has_majority.then_some("yes"))}>
             <rect class="side-area" x={corner.clone()} y={corner} width={width.clone()} height={width} rx="8" />

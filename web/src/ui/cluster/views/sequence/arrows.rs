@@ -105,7 +105,8 @@ pub(super) fn shape(from: Point, to: Point, end: End, em: f64) -> Html {
         End::Arrives(_) => {
             let size = (em * 0.68).min(length * 0.7);
             let base = to.toward(from, size / length);
-            let (across, down) = ((y - base.y) * 0.45, (base.x - x) * 0.45);
+            let across = (y - base.y) * 0.45;
+            let down = (base.x - x) * 0.45;
             let d = format!(
                 "M{x:.1} {y:.1}L{:.1} {:.1}L{:.1} {:.1}Z",
                 base.x + across,
@@ -116,7 +117,8 @@ pub(super) fn shape(from: Point, to: Point, end: End, em: f64) -> Html {
             (html! { <path class="tip" {d} /> }, base)
         }
         End::Lost(_) => {
-            let (half, whole) = (em * 0.28, em * 0.56);
+            let half = em * 0.28;
+            let whole = em * 0.56;
             let d = format!(
                 "M{:.1} {:.1}l{whole:.1} {whole:.1}m0 -{whole:.1}l-{whole:.1} {whole:.1}",
                 x - half,
@@ -145,7 +147,8 @@ pub(super) struct ToldProps {
 #[component]
 pub(super) fn Told(props: &ToldProps) -> Html {
     let ToldProps { event, at, em, .. } = *props;
-    let (store, is_selected) = (use_store(), props.is_selected);
+    let store = use_store();
+    let is_selected = props.is_selected;
     let said = sentence(&store, props.usable.voice, event);
     html! {
         <circle class={classes!("told-event", is_selected.then_some("selected"))} id={element_id(event)} role="option"

@@ -34,7 +34,8 @@ pub(super) struct BadgesProps {
 pub(super) fn Badges(BadgesProps { layout, terms }: &BadgesProps) -> Html {
     let (voice, _) = use_view(|view| (view.voice, view.language));
     let badges = layout.lanes.iter().filter_map(|party| {
-        let (y, key) = (layout.y(*party)?, format!("{party:?}"));
+        let y = layout.y(*party)?;
+        let key = format!("{party:?}");
         if let Party::Node(node) = *party {
             return Some(html! { <Badge {key} {node} layout={Rc::clone(layout)} /> });
         }
@@ -155,7 +156,8 @@ struct BadgeProps {
 /// A node as it is at the shown moment.
 #[component]
 fn Badge(props: &BadgeProps) -> Html {
-    let (node, layout) = (props.node, &props.layout);
+    let node = props.node;
+    let layout = &props.layout;
     let look = use_view(move |view| {
         let known = view.frame.node(node)?;
         let has_role = view.setup.system_kind() != SystemKind::Maelstrom || known.reports_role();
@@ -186,7 +188,8 @@ fn Badge(props: &BadgeProps) -> Html {
     said.extend(role.clone());
     said.extend((term > 0).then(|| words::views::term(voice, system, term)));
     said.extend(words::views::click_hint(state).map(str::to_owned));
-    let (radius, middle) = (layout.radius, layout.badges());
+    let radius = layout.radius;
+    let middle = layout.badges();
     let (x, name_x, font) = if layout.has_names_in_badges() {
         (middle, 0.0, radius * (1.55 / text_em(&name)).min(0.85))
     } else {

@@ -55,7 +55,8 @@ impl Camera {
         now: Moment,
         end: Moment,
     ) -> Self {
-        let (axis, em) = (&chart.axis, layout.em);
+        let axis = &chart.axis;
+        let em = layout.em;
         let px = |extent: Extent| scale.of(extent) * em;
         let last = axis.last_of(end.events);
         let (reached, waiting) =
@@ -187,10 +188,8 @@ impl Scroll {
         let Some(Shown { camera, .. }) = &self.last else {
             return false;
         };
-        let (before, left) = (
-            self.left(),
-            wanted.clamp(camera.reach.start, camera.reach.end),
-        );
+        let before = self.left();
+        let left = wanted.clamp(camera.reach.start, camera.reach.end);
         self.chosen = (left.min(camera.following) < camera.reach.end).then_some(left);
         left != before
     }

@@ -61,7 +61,8 @@ impl Controls {
         let on_key = handler(hands, redraw, |state, event: &KeyboardEvent| {
             state.press(event)
         });
-        let (typing, pick) = (Rc::clone(hands), on_pick.clone());
+        let typing = Rc::clone(hands);
+        let pick = on_pick.clone();
         // A frame in another page leaves the vertical wheel to that page.
         let takes_vertical = store.view().page != PageView::Embedded;
         Self {
@@ -101,7 +102,8 @@ fn handler<E: 'static>(
     redraw: &UseForceUpdateHandle,
     handle: impl Fn(&mut Hands, &E) -> bool + 'static,
 ) -> Callback<E> {
-    let (hands, redraw) = (Rc::clone(hands), redraw.clone());
+    let hands = Rc::clone(hands);
+    let redraw = redraw.clone();
     Callback::from(move |event: E| {
         let has_changed = handle(&mut hands.borrow_mut(), &event);
         if has_changed {
@@ -112,10 +114,8 @@ fn handler<E: 'static>(
 
 /// The number of events at the end of an event's step. A lesson does not go beyond what it has shown.
 fn moment_of(store: &Store, event: u64) -> u64 {
-    let (view, end) = (
-        store.view(),
-        store.query(|session| session.end_of_step(event)),
-    );
+    let view = store.view();
+    let end = store.query(|session| session.end_of_step(event));
     match view.throttled.lesson {
         Some(_) => end.min(view.frame.events),
         None => end,
@@ -124,7 +124,8 @@ fn moment_of(store: &Store, event: u64) -> u64 {
 
 impl Hands {
     fn turn(&mut self, event: &WheelEvent, takes_vertical: bool) -> bool {
-        let (across, down) = (event.delta_x(), event.delta_y());
+        let across = event.delta_x();
+        let down = event.delta_y();
         let is_vertical = takes_vertical && down.abs() > across.abs();
         let unit = match event.delta_mode() {
             WheelEvent::DOM_DELTA_PIXEL => 1.0,

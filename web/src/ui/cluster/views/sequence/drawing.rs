@@ -248,13 +248,15 @@ impl Drafter<'_> {
 
     fn line(&self, sent: u64, arrow: &Arrow) -> Option<Line> {
         let layout = self.layout;
-        let (start, goal) = (layout.y(arrow.from)?, layout.y(arrow.to)?);
+        let start = layout.y(arrow.from)?;
+        let goal = layout.y(arrow.to)?;
         let end = match arrow.end.filter(|end| *end < self.excerpt.events) {
             Some(event) if arrow.is_lost => End::Lost(event),
             Some(event) => End::Arrives(event),
             None => End::UnderWay,
         };
-        let (x, slant) = (self.x(sent), self.fixed(SLANT_EM));
+        let x = self.x(sent);
+        let slant = self.fixed(SLANT_EM);
         let edge = layout.thickness() / 2.0 + 1.0;
         let (to_x, short) = match end {
             End::Arrives(_) if arrow.to.is_client() => (x + slant, 1.0),
@@ -290,7 +292,8 @@ impl Drafter<'_> {
 
     /// The room between the arrows, chips, bars and crosses.
     fn room(&self) -> Room {
-        let (em, drawing) = (self.layout.em, &self.drawing);
+        let em = self.layout.em;
+        let drawing = &self.drawing;
         // Of a message under way, only the direction is known.
         let ahead = |line: &Line| Point::new(line.from.x + em * 3.0, line.to.y);
         let done = drawing.lines.iter().map(|line| (line.from, line.to));
@@ -313,7 +316,8 @@ impl Drafter<'_> {
     }
 
     fn band(&mut self, start: f64, ended: Option<(u64, Micros)>, room: &mut Room) {
-        let (width, inset) = (self.fixed(WAIT_EM), self.fixed(0.85));
+        let width = self.fixed(WAIT_EM);
+        let inset = self.fixed(0.85);
         let font = self
             .layout
             .font(BAND_LETTERS * self.excerpt.scale.fixed.max(0.75));
@@ -410,7 +414,8 @@ impl Drafter<'_> {
         let Some(y) = self.layout.y(note.party) else {
             return;
         };
-        let (em, class) = (self.layout.em, wording::class(&note.remark));
+        let em = self.layout.em;
+        let class = wording::class(&note.remark);
         let rows = self.rows(y, note.party, &note.remark);
         let Excerpt { voice, system, .. } = *self.excerpt;
         let texts = wording::naming(voice, system, &note.remark, &mention.value);
@@ -510,7 +515,8 @@ impl Drafter<'_> {
             Party::Node(_) => self.layout.chip() / 2.0 + em * 0.6,
             _ => em * 0.85,
         };
-        let (above, below) = (lane - away, lane + away);
+        let above = lane - away;
+        let below = lane + away;
         let is_last = self
             .layout
             .lanes

@@ -55,9 +55,11 @@ pub(crate) fn trace_diagram(
     let nodes = moment.rows.len() as f64;
     let pitch = (LANES_HEIGHT / nodes).floor().clamp(MIN_PITCH, MAX_PITCH);
     let height = TOP + pitch * nodes;
-    let (mut below, mut above) = (Vec::new(), Vec::new());
+    let mut below = Vec::new();
+    let mut above = Vec::new();
     for (place, column) in moment.columns.iter().enumerate() {
-        let (middle, picked) = (x(place as f64), column.line);
+        let middle = x(place as f64);
+        let picked = column.line;
         let class = classes!(
             "trace-column",
             column.is_finding.then_some("found"),
@@ -166,8 +168,10 @@ fn label(arrow: &Arrow, columns: f64, pitch: f64) -> Option<Html> {
 
 /// Draws the arrow of a message. If the message is lost, the arrow ends in a cross shortly after it has left its lane.
 fn arrow(arrow: &Arrow, current: f64, pitch: f64) -> Html {
-    let (start, end) = (f64::from(arrow.start), arrow.end.map(f64::from));
-    let (from, to) = (y(arrow.from.into(), pitch), y(arrow.to.into(), pitch));
+    let start = f64::from(arrow.start);
+    let end = arrow.end.map(f64::from);
+    let from = y(arrow.from.into(), pitch);
+    let to = y(arrow.to.into(), pitch);
     let edge = 5.0_f64.copysign(to - from);
     let (tip, fate) = match end {
         Some(place) => (Point::new(x(place), to - edge), End::Arrives(0)),

@@ -101,7 +101,8 @@ impl Room {
             let bottom = area.bottom().min(from.y.max(to.y));
             let x_at = |y: f64| from.toward(*to, (y - from.y) / (to.y - from.y)).x;
             top < bottom && {
-                let (one, other) = (x_at(top), x_at(bottom));
+                let one = x_at(top);
+                let other = x_at(bottom);
                 one.min(other) < area.right() && area.x < one.max(other)
             }
         };

@@ -175,7 +175,8 @@ fn sign(sign: &Sign, layout: &Layout) -> Html {
 
 /// The chip of a term, in the colour of its entries.
 pub(super) fn chip(term: u64, at: Point, height: f64, least_font: f64) -> Html {
-    let (width, text) = (chip_width(term, height), term.to_string());
+    let width = chip_width(term, height);
+    let text = term.to_string();
     let font = (height * 0.68).max(least_font) * (2.0 / text.len() as f64).min(1.0);
     html! {
         <g class={classes!("term-chip", format!("term-{}", term % 8))}>

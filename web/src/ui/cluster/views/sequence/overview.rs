@@ -178,7 +178,8 @@ impl OverviewLayout<'_> {
     /// The index behind each apply that has room for it.
     fn indexes(self, applies: &[Mark]) -> impl Iterator<Item = Html> {
         applies.iter().enumerate().filter_map(move |(place, mark)| {
-            let (index, start) = (mark.value.to_string(), self.x(mark.slice) + 5.0);
+            let index = mark.value.to_string();
+            let start = self.x(mark.slice) + 5.0;
             let width = bold_em(&index) * EM;
             let next = applies
                 .get(place + 1)
@@ -194,13 +195,15 @@ impl OverviewLayout<'_> {
     }
 
     fn band(self, class: &'static str, period: &Period) -> Html {
-        let (from, to) = (self.x(period.slices.0), self.x(period.slices.1 + 1));
+        let from = self.x(period.slices.0);
+        let to = self.x(period.slices.1 + 1);
         html! { <rect {class} x={px(from)} y="-11" width={px(to - from)} height="22" rx="4" /> }
     }
 
     /// The longest label that fits into the band of an open handler.
     fn waited(self, period: &Period) -> Option<Html> {
-        let (from, to) = (self.x(period.slices.0), self.x(period.slices.1 + 1));
+        let from = self.x(period.slices.0);
+        let to = self.x(period.slices.1 + 1);
         // Rounded down, as in the checker's sentence about the same wait.
         let unit_us = match period.longest_us {
             0..1_000_000 => 1_000,

@@ -91,7 +91,8 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
         is_usable,
     } = *props;
     let seen = use_view(move |view| Seen::of(view, is_usable));
-    let (store, redraw) = (use_store(), use_force_update());
+    let store = use_store();
+    let redraw = use_force_update();
     let view = store.view();
     let hands = use_mut_ref(Hands::default);
     let controls = use_memo(view.page, |_| Controls::new(&hands, &store, &redraw));
@@ -220,7 +221,8 @@ fn way_back(is_left: bool, layout: &Layout, onclick: Callback<MouseEvent>) -> Ht
     } else {
         texts::sequence::now_right()
     };
-    let (width, height) = ((text_em(text) + 1.4) * layout.em, layout.em * 1.8);
+    let width = (text_em(text) + 1.4) * layout.em;
+    let height = layout.em * 1.8;
     let x = if is_left {
         layout.left
     } else {

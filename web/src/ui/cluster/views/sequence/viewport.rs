@@ -40,7 +40,8 @@ impl Flow<'_> {
             origin,
             ..
         } = *self;
-        let (em, left) = (layout.em, self.left - origin);
+        let em = layout.em;
+        let left = self.left - origin;
         let right = left + layout.width();
         let lines = drawing.lines.iter().chain(&self.under_way);
         let told = drawing.told.iter().map(|(event, _)| *event);
@@ -80,7 +81,8 @@ impl Flow<'_> {
 
 /// Pales what follows the shown moment.
 fn veil(from: f64, to: f64, layout: &Layout) -> Html {
-    let (top, bottom) = (layout.top(), layout.bottom);
+    let top = layout.top();
+    let bottom = layout.bottom;
     html! {
         <g class="to-come" aria-hidden="true">
             <rect x={px(from)} y={px(top)} width={px((to - from).max(0.0))} height={px(bottom - top)} />

@@ -215,7 +215,8 @@ impl RaftNode {
 
     /// Draws the current term's election timeout again, unless the user has chosen it.
     pub(super) fn redraw_election_timeout(&mut self, identity: &Identity) {
-        let (term, elapsed) = (self.term(), self.raw.raft.election_elapsed);
+        let term = self.term();
+        let elapsed = self.raw.raft.election_elapsed;
         if self.timeout_chosen_in != Some(term) {
             let ticks = identity.election_timeout_after(elapsed, term);
             self.election_timeout = ElectionTimeout { term, ticks };

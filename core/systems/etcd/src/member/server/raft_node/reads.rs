@@ -55,7 +55,8 @@ impl RaftNode {
             let raft = &mut self.raw.raft;
             if raft.prs().is_singleton() && !raft.promotable() {
                 // The crate would answer at once, although the only voter is another node, which may have elected itself.
-                let (commit, id) = (raft.raft_log.committed, raft.id);
+                let commit = raft.raft_log.committed;
+                let id = raft.id;
                 raft.read_only.add_request(commit, read, id);
                 return raft.ping();
             }

@@ -133,11 +133,15 @@ impl Lessor {
         let Some(&(first, _)) = self.queue.first() else {
             return;
         };
-        let (mut base, mut next, mut count) = (first, first + SECOND_US, 0);
+        let mut base = first;
+        let mut next = first + SECOND_US;
+        let mut count = 0;
         for (expires_at, id) in std::mem::take(&mut self.queue) {
             let mut at = expires_at;
             if expires_at > next {
-                (base, next, count) = (expires_at, expires_at + SECOND_US, 1);
+                base = expires_at;
+                next = expires_at + SECOND_US;
+                count = 1;
             } else {
                 count += 1;
                 if count > EACH_SECOND {

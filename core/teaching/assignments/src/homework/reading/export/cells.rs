@@ -16,7 +16,9 @@ pub(super) fn rows(bytes: &[u8], delimiter: u8) -> Vec<(Range<usize>, Vec<String
         .has_headers(false)
         .flexible(true)
         .from_reader(&bytes[mark..]);
-    let (mut found, mut row, mut start) = (Vec::new(), csv::ByteRecord::new(), mark);
+    let mut found = Vec::new();
+    let mut row = csv::ByteRecord::new();
+    let mut start = mark;
     // There are no errors, because the bytes are in memory and rows may have any length.
     while let Ok(true) = reader.read_byte_record(&mut row) {
         let end = usize::try_from(reader.position().byte()).map_or(bytes.len(), |read| mark + read);
@@ -37,7 +39,9 @@ pub(super) fn rows(bytes: &[u8], delimiter: u8) -> Vec<(Range<usize>, Vec<String
 
 /// The cells of a row as they are written. A quotation mark counts only in a cell that begins with one.
 fn written(row: &[u8], delimiter: u8) -> Vec<&[u8]> {
-    let (mut cells, mut start, mut is_quoted) = (Vec::new(), 0, false);
+    let mut cells = Vec::new();
+    let mut start = 0;
+    let mut is_quoted = false;
     for (at, &byte) in row.iter().enumerate() {
         is_quoted ^= byte == b'"' && row[start] == b'"';
         if byte == delimiter && !is_quoted {
@@ -57,7 +61,8 @@ pub(super) fn replace(
     column: usize,
     texts: &[Option<String>],
 ) -> Vec<u8> {
-    let (mut changed, mut copied) = (Vec::new(), 0);
+    let mut changed = Vec::new();
+    let mut copied = 0;
     for ((span, _), wanted) in rows(bytes, delimiter).into_iter().zip(texts) {
         let Some(text) = wanted else { continue };
         let mut cells = written(&bytes[span.clone()], delimiter);

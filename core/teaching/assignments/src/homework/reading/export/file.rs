@@ -146,10 +146,8 @@ impl Export {
                 .iter()
                 .all(|student| hundredths(self.cell(student.line, *column)).is_none())
         };
-        let (exact, similar) = (
-            only(&|item| item == words(title)),
-            only(&|item| item.contains(&words(title))),
-        );
+        let exact = only(&|item| item == words(title));
+        let similar = only(&|item| item.contains(&words(title)));
         // Marks are replaced only if no other column could be meant.
         self.in_worksheet().or(exact
             .or(similar)

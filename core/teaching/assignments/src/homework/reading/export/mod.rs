@@ -132,8 +132,9 @@ impl Export {
         policy: Policy,
     ) -> Result<Filled, Wording> {
         let scale = Scale::new(self, column, results.out_of, policy.out_of)?;
-        let (dialect, mut cases, mut notes) =
-            (self.dialect(column), Cases::default(), vec![scale.note()]);
+        let dialect = self.dialect(column);
+        let mut cases = Cases::default();
+        let mut notes = vec![scale.note()];
         let mut texts = vec![None; self.rows.len()];
         for (student, earned) in self
             .class
@@ -141,7 +142,8 @@ impl Export {
             .iter()
             .zip(self.place(results, &mut cases, &mut notes))
         {
-            let (name, old) = (quoted(&student.name), self.cell(student.line, column));
+            let name = quoted(&student.name);
+            let old = self.cell(student.line, column);
             let with_old = || Wording::from(format!("{name} ({})", quoted(old)));
             // Moodle writes a dash where there is no mark.
             let is_empty = matches!(old, "" | "-");
@@ -195,7 +197,8 @@ impl Export {
 
     /// What each student of the gradebook has earned.
     fn place(&self, results: &Results, cases: &mut Cases, notes: &mut Vec<Wording>) -> Vec<Earned> {
-        let (mut rows, count) = (Identity::of_all(&self.class), self.class.students.len());
+        let mut rows = Identity::of_all(&self.class);
+        let count = self.class.students.len();
         rows.extend(
             Identity::of_all(&results.roster)
                 .into_iter()

@@ -273,7 +273,8 @@ impl Playback {
         let Some(last) = events.checked_sub(1).map(EventId) else {
             return;
         };
-        let (trace, kind) = (run.trace(), by.kind().unwrap_or(StepKind::Change));
+        let trace = run.trace();
+        let kind = by.kind().unwrap_or(StepKind::Change);
         let first = match kind {
             StepKind::Message | StepKind::Change => trace.trigger(last),
             _ => last,
@@ -310,7 +311,8 @@ impl Playback {
     /// Shows a moment that the animation of a step passes through. The narrator does not see it, and the moment is as live
     /// as the one at which the step began.
     pub(crate) fn show_in_passing(&mut self, frame: Frame, at: Micros) {
-        (self.picture.frame, self.picture.now) = (frame, at);
+        self.picture.frame = frame;
+        self.picture.now = at;
     }
 
     /// The events after the shown moment up to a time. If they are no longer recorded, the run is

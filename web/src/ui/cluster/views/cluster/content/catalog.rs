@@ -57,7 +57,8 @@ pub(super) fn keys(
     let measures = &layout.measures;
     let roomy_rows = measures.catalog_height / (ROW_EM * measures.least);
     let max_rows = measures.catalog_rows;
-    let (mut keys, services) = (listing.keys.clone(), instances(frame));
+    let mut keys = listing.keys.clone();
+    let services = instances(frame);
     let is_wanted = |service: &&Instance| {
         if layout.is_enlarged() {
             listing.total == 0

@@ -39,9 +39,11 @@ pub(super) fn cell(
     row: &LogRow,
     lettering: &Lettering,
 ) -> Option<Cell> {
-    let (first, end) = (*row.indexes.start(), *row.indexes.end());
+    let first = *row.indexes.start();
+    let end = *row.indexes.end();
     let last = end.min(node.last_index());
-    let (count, of) = (last.checked_sub(first)? + 1, end - first + 1);
+    let count = last.checked_sub(first)? + 1;
+    let of = end - first + 1;
     let described = |choices: &[&str]| (lettering.description(row, choices), false);
     let (label, is_command) = match node.entry(last) {
         _ if count < of => described(&[
@@ -92,7 +94,8 @@ pub(super) fn applied(node: &NodeFrame, rows: &[LogRow]) -> Option<f64> {
     node.role()?;
     let index = node.applied_index().min(node.last_index());
     let row = rows.iter().find(|row| row.indexes.contains(&index))?;
-    let (first, last) = (row.indexes.start(), row.indexes.end());
+    let first = row.indexes.start();
+    let last = row.indexes.end();
     let (top, height) = row.boxes();
     Some(top + height * ((index - first) as f64 + 1.0) / ((last - first) as f64 + 2.0))
 }

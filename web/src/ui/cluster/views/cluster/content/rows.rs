@@ -100,7 +100,8 @@ impl<'a> WantedRows<'a> {
         let placed = all.into_iter().map(|indexes| {
             let font =
                 (!is_band(&indexes)).then(|| (pitch * LETTERS_IN_ROW).clamp(least, measures.log));
-            let (y, height) = (bottom, font.map_or(BAND_EM * least, |_| pitch));
+            let y = bottom;
+            let height = font.map_or(BAND_EM * least, |_| pitch);
             bottom += height;
             LogRow {
                 indexes,

@@ -98,7 +98,8 @@ const MAX_GAP_PX: f64 = 12.0;
 
 impl Layout {
     pub(in crate::ui::cluster::views) fn new(needs: &Needs, size: Size, kind: DisplayKind) -> Self {
-        let (nodes, sides) = (needs.nodes, &needs.sides);
+        let nodes = needs.nodes;
+        let sides = &needs.sides;
         let is_narrow = size.width < NARROW_PX;
         let all_nodes = || {
             let count = u8::try_from(nodes).unwrap_or(u8::MAX);
@@ -189,7 +190,8 @@ impl Plan<'_> {
         let width = pitch - gap;
         let mut places = vec![None; self.needs.nodes];
         let mut sides = Vec::new();
-        let (mut x, top) = (labels, self.banner());
+        let mut x = labels;
+        let top = self.banner();
         for (index, group) in self.groups.iter().enumerate() {
             let left = x;
             x += padding;
@@ -355,7 +357,8 @@ impl Plan<'_> {
         let measures = self.largest_fitting(cut, count, width);
         let height = self.row_height(cut, count, &measures);
         let mut places = vec![None; self.needs.nodes];
-        let (mut sides, mut rows) = (Vec::new(), Vec::new());
+        let mut sides = Vec::new();
+        let mut rows = Vec::new();
         for (index, group) in self.groups.iter().enumerate() {
             let top = self.banner() + index as f64 * (height + cut);
             let extra = self.bridge.filter(|_| index == 0);

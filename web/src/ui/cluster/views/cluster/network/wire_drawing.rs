@@ -33,7 +33,9 @@ pub(super) fn path(points: &[Point]) -> String {
             let length = (other.x - corner[1].x).hypot(other.y - corner[1].y);
             corner[1].toward(other, (CORNER_PX / length).min(0.5))
         };
-        let [before, at, after] = [near(corner[0]), corner[1], near(corner[2])];
+        let before = near(corner[0]);
+        let at = corner[1];
+        let after = near(corner[2]);
         // Writing to a string cannot fail.
         let _ = write!(
             d,

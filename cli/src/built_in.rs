@@ -165,15 +165,20 @@ fn usual_command(typed: &OsStr) -> Option<String> {
 
 /// Adds advice to the error of a subcommand that needs a saved run, if it was given a built-in name.
 pub(crate) fn explain_no_run(typed: &OsStr, error: anyhow::Error) -> anyhow::Error {
-    match usual_command(typed).filter(|_| is_no_file(typed)) {
-        Some(advice) => anyhow!("{}: there is no such file; {advice}", typed.display()),
-        None => error,
+    match usual_command(typed) {
+        Some(advice) if is_no_file(typed) => {
+            anyhow!("{}: there is no such file; {advice}", typed.display())
+        }
+        _ => error,
     }
 }
 
 /// The fragment that opens a built-in lesson, lecture or task, unless a file has that name.
 pub(crate) fn fragment(typed: &OsStr) -> Option<String> {
-    let name = typed.to_str().filter(|_| is_no_file(typed))?;
+    let name = typed.to_str()?;
+    if !is_no_file(typed) {
+        return None;
+    }
     let lesson = SceneSource::built_in(name).and_then(|it| it.to_fragment());
     lesson
         .or_else(|| LectureSource::built_in(name)?.to_fragment())

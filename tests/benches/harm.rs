@@ -56,7 +56,8 @@ fn main() -> ExitCode {
         let began = Instant::now();
         let found = search(change, &tables, steps.unwrap_or(STEPS));
         let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
-        let unsafe_seed = (0..SOAKS).filter(|_| !is_unsafe).find(|seed| {
+        let soaks = if is_unsafe { 0 } else { SOAKS };
+        let unsafe_seed = (0..soaks).find(|seed| {
             let options = SoakOptions::of_system(SystemKind::Raft, SOAK_EVENTS);
             soak_with_changes(*seed, options, RuleChanges::from_iter([change]))
                 .broken

@@ -413,12 +413,11 @@ fn check_random_stories(system: SystemKind) {
             check_shown(&store, &[], &at, &mut findings);
             for found in verdict.captures_iter(&text) {
                 *counts.entry(found[2].to_owned()).or_default() += 1;
-                for written in value
-                    .find_iter(&found[1])
-                    .filter(|_| &found[2] != "undecided")
-                {
-                    said.entry(written.as_str().to_owned())
-                        .or_insert(&found[2] == "committed");
+                if &found[2] != "undecided" {
+                    for written in value.find_iter(&found[1]) {
+                        said.entry(written.as_str().to_owned())
+                            .or_insert(&found[2] == "committed");
+                    }
                 }
             }
         }

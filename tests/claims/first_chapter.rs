@@ -62,13 +62,9 @@ fn panel_texts(lesson: &LessonView) -> Vec<&Text> {
             );
         }
     }
-    shown.extend(
-        lesson
-            .played
-            .remember
-            .iter()
-            .filter(|_| lesson.current + 1 == lesson.pauses.len()),
-    );
+    if lesson.current + 1 == lesson.pauses.len() {
+        shown.extend(lesson.played.remember.iter());
+    }
     shown
 }
 

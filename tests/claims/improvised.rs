@@ -270,7 +270,9 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
                 Some(&stop.events),
                 "{at}"
             );
-            if let Some(screen) = screen.filter(|_| picture == Picture::Logs) {
+            if picture == Picture::Logs
+                && let Some(screen) = screen
+            {
                 check_picture(&store, screen, &at, findings);
             }
         }

@@ -44,7 +44,10 @@ fn moments(run: &Run) -> Vec<u64> {
         let before = frame.clone();
         frame.apply(event);
         let has_ended = tracker.observe(event, &before, &frame);
-        let Some(step) = tracker.latest().filter(|_| has_ended) else {
+        if !has_ended {
+            continue;
+        }
+        let Some(step) = tracker.latest() else {
             continue;
         };
         let nodes = || frame.nodes.iter();

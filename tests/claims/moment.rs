@@ -43,7 +43,11 @@ impl Moment<'_> {
         let node = self.node(node);
         // A server of another system can begin its log with a copy of the leader's data.
         let is_in_snapshot = index <= node.snapshot_index.max(node.first_index - 1);
-        let entry = node.entry(index).filter(|_| index <= node.synced);
+        let entry = if index <= node.synced {
+            node.entry(index)
+        } else {
+            None
+        };
         is_in_snapshot || entry.is_some_and(|entry| entry.term() == term)
     }
 

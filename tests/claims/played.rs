@@ -147,7 +147,11 @@ pub(super) fn check_run(
     for (place, id) in of_each_kind.enumerate() {
         store.show_still(id.0 + 1);
         let is_drawn = place.is_multiple_of(MOMENTS_PER_PICTURE);
-        let screen = screen_of(place / MOMENTS_PER_PICTURE).filter(|_| is_drawn);
+        let screen = if is_drawn {
+            screen_of(place / MOMENTS_PER_PICTURE)
+        } else {
+            None
+        };
         let at = format!("{name}, event {}", id.0);
         check_shown(&store, screen.as_slice(), &at, findings);
     }
@@ -198,7 +202,9 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             findings,
         );
     }
-    if let Some(outcome) = view.outcome().filter(|_| phase.is_none()) {
+    if phase.is_none()
+        && let Some(outcome) = view.outcome()
+    {
         return check_outcome(store, outcome, &text, at, findings);
     }
     let subject = view.stop().or_else(|| phase?.stop.as_deref());

@@ -67,11 +67,10 @@ fn right_numbers(answered: &Answered, topic: TableTopic) -> Vec<u64> {
         return winners.map(|it| it.node().raft_id()).collect();
     }
     let last = answers.survival().map_or(0, Survival::safe_prefix);
-    Vec::from_iter(
-        BTreeSet::from([first, last])
-            .into_iter()
-            .filter(|_| last >= first),
-    )
+    if last < first {
+        return Vec::new();
+    }
+    Vec::from_iter(BTreeSet::from([first, last]))
 }
 
 /// All questions that a click can ask.

@@ -83,7 +83,11 @@ fn unpack(
         let used = unpacker.write(piece).map_err(damaged)?;
         unpacker.flush().map_err(damaged)?;
         opening.feed(&take(unpacker.get_mut()))?;
-        piece = piece.get(used..).filter(|_| used > 0).unwrap_or_default();
+        piece = if used > 0 {
+            piece.get(used..).unwrap_or_default()
+        } else {
+            &[]
+        };
     }
     Ok(())
 }

@@ -257,7 +257,11 @@ fn print_verdict(
             player.last_lines(),
         ),
     };
-    let evidence = player.evidence().filter(|_| failure.is_some());
+    let evidence = if failure.is_some() {
+        player.evidence()
+    } else {
+        None
+    };
     let counted = figures(&player.player);
     let mut said = evidence.as_deref().map(without_events);
     if failure.as_ref().is_none_or(|found| found.is_certain) {
@@ -297,7 +301,10 @@ fn print_verdict(
 /// The figures of a test that has ended.
 fn figures(player: &ScenePlayer) -> Option<String> {
     let all = &player.observer().programs()?.figures;
-    let messages = all.get(Figure::Messages).filter(|_| all.is_finished)? as f64 / 1e3;
+    if !all.is_finished {
+        return None;
+    }
+    let messages = all.get(Figure::Messages)? as f64 / 1e3;
     let both = all
         .get(Figure::MedianLatency)
         .zip(all.get(Figure::MaxLatency));
@@ -352,7 +359,7 @@ fn print_end(
     }
     let holds = result.is_ok();
     let remember = player.into_played().1.remember;
-    if let Some(sentence) = remember.filter(|_| with_text) {
+    if with_text && let Some(sentence) = remember {
         writeln!(output, "  Remember: {sentence}");
     }
     holds

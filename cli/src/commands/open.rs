@@ -236,7 +236,9 @@ fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
 
 fn check_change(name: &str) -> Result<(), String> {
     let exists = RuleChange::from_name(name).is_some() || BrokenRule::from_name(name).is_some();
-    exists
-        .then_some(())
-        .ok_or_else(|| format!("there is no rule change `{name}'"))
+    if exists {
+        Ok(())
+    } else {
+        Err(format!("there is no rule change `{name}'"))
+    }
 }

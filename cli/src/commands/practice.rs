@@ -120,7 +120,9 @@ pub(crate) fn practice(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         .map(|id| id.map(Question::of))
         .collect::<Result<_, _>>()?;
     let given = |names: &[&'static str]| names.iter().copied().find(|it| matches.contains_id(it));
-    if let Some(name) = given(&SHEET_OPTIONS).filter(|_| !questions.is_empty()) {
+    if !questions.is_empty()
+        && let Some(name) = given(&SHEET_OPTIONS)
+    {
         bail!("--{name} describes a sheet, so it cannot be used with the id of a question");
     }
     if let Some(form) = value(matches, "lesson") {

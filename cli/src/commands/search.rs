@@ -76,9 +76,9 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         let caveat = results[0].is_partial.then(|| PARTIAL.to_owned());
         Vec::from_iter(caveat.into_iter().chain(results.iter().map(described))).join("\n")
     })?;
-    if let Some(first) = results
-        .first()
-        .filter(|_| !wants_json(matches) && stdout().is_terminal())
+    if let Some(first) = results.first()
+        && !wants_json(matches)
+        && stdout().is_terminal()
     {
         output::print(&format!(
             "\nTo see the first result, run: glassraft open '{}'\n",

@@ -13,9 +13,9 @@ pub(crate) fn from_anywhere(command: &str) -> io::Result<String> {
         let is_program = place == 0 && !word.contains(['/', std::path::MAIN_SEPARATOR]);
         let is_name = is_program || before == "-m";
         before = word;
-        match whole_paths(&here, word).filter(|_| !is_name) {
-            Some(paths) => quoted(&paths),
-            None => word.to_owned(),
+        match whole_paths(&here, word) {
+            Some(paths) if !is_name => quoted(&paths),
+            _ => word.to_owned(),
         }
     });
     Ok(words.collect::<Vec<_>>().join(" "))
@@ -26,7 +26,9 @@ fn whole_paths(here: &Path, word: &str) -> Option<String> {
     let whole = |path: &Path| Some(here.join(path)).filter(|path| path.exists());
     let is_relative = |path: &Path| path.is_relative() && !path.as_os_str().is_empty();
     // A folder can have the character that separates paths in its name.
-    if let Some(path) = whole(Path::new(word)).filter(|_| is_relative(Path::new(word))) {
+    if let Some(path) = whole(Path::new(word))
+        && is_relative(Path::new(word))
+    {
         return path.into_os_string().into_string().ok();
     }
     let paths: Vec<PathBuf> = env::split_paths(word).collect();

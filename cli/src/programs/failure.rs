@@ -177,9 +177,11 @@ impl ProgramPlayer {
                     .programs()
                     .and_then(|checks| checks.figures.busy_us());
                 let is_overlooked = noticed.is_none() && !reason.contains(Figure::Messages.name());
-                self.load
-                    .stall_us(self.began_at.unwrap_or(0))
-                    .filter(|_| is_overlooked)
+                if is_overlooked {
+                    self.load.stall_us(self.began_at.unwrap_or(0))
+                } else {
+                    None
+                }
             }
             None => self
                 .delayed_request()

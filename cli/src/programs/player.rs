@@ -276,7 +276,10 @@ impl ProgramPlayer {
                 self.act(action);
             }
         }
-        let Some(status) = ending.filter(|_| is_current) else {
+        if !is_current {
+            return;
+        }
+        let Some(status) = ending else {
             return;
         };
         let has_answered_init = !self.unanswered.remove(&node);

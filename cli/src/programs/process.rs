@@ -334,7 +334,11 @@ impl Output {
 
     /// Passes on the last lines of a program that has ended, and finally the error that they may have buried.
     fn finish(&mut self) {
-        let buried = self.causes.cause().filter(|_| !self.ends_with_cause);
+        let buried = if self.ends_with_cause {
+            None
+        } else {
+            self.causes.cause()
+        };
         self.left_out
             .extend(buried.map(|cause| format!("{CAUSE}{cause}")));
         for text in std::mem::take(&mut self.left_out) {

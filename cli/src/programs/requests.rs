@@ -122,7 +122,8 @@ impl Requests {
             possible += tally.succeeded + delays.len() as u64;
             longest_us = longest_us.max(delays.into_iter().max());
         }
-        longest_us.filter(|_| possible * 1_000_000 >= all * u64::from(self.availability_ppm))
+        let longest_us = longest_us?;
+        (possible * 1_000_000 >= all * u64::from(self.availability_ppm)).then_some(longest_us)
     }
 }
 

@@ -331,7 +331,10 @@ impl Room {
     /// The view, if this is the present screen.
     pub(super) fn picture(&self, screen: u64, language: Option<&str>) -> Option<Compressed> {
         let picture = self.pictures.get(&self.screen.content(language).language);
-        picture.cloned().filter(|_| screen == self.screens)
+        if screen != self.screens {
+            return None;
+        }
+        picture.cloned()
     }
 
     /// What a phone is told. `seen` is the number of the screen that it has.

@@ -83,13 +83,11 @@ fn each_help_has_examples_that_work_and_a_page_that_exists() {
             });
         }
         let words = Vec::from_iter(whole.split_whitespace()).join(" ");
-        for cited in words
-            .split("glassraft manual ")
-            .skip(1)
-            .filter(|_| name != "manual")
-        {
-            let page = cited.split([' ', '\'']).next().unwrap();
-            results.push(shell.run(&format!("glassraft manual --print {page}"), 0));
+        if name != "manual" {
+            for cited in words.split("glassraft manual ").skip(1) {
+                let page = cited.split([' ', '\'']).next().unwrap();
+                results.push(shell.run(&format!("glassraft manual --print {page}"), 0));
+            }
         }
     }
     let errors: Vec<String> = results.into_iter().filter_map(Result::err).collect();

@@ -78,20 +78,26 @@ impl ClassReport {
     pub fn phase_of(&self, question: &str) -> Option<VotePhase> {
         let is_asked = self.question.as_deref() == Some(question);
         // It takes a moment until phones show a new question.
-        let phase = self.phase.filter(|_| is_asked);
+        let phase = if is_asked { self.phase } else { None };
         (self.address.is_some() && self.phones > 0).then(|| phase.unwrap_or(VotePhase::First))
     }
 
     /// How often each answer to a question was chosen, in the first and in the second vote.
     pub fn votes_on(&self, question: &str) -> Option<&[Vec<usize>; 2]> {
         let is_asked = self.question.as_deref() == Some(question);
-        self.votes.as_ref().filter(|_| is_asked)
+        if !is_asked {
+            return None;
+        }
+        self.votes.as_ref()
     }
 
     /// How often each answer to a question is chosen in its latest vote, which may be open.
     pub fn latest_votes_on(&self, question: &str) -> Option<&[usize]> {
         let is_asked = self.question.as_deref() == Some(question) && self.phones > 0;
-        let [first, second] = self.so_far.as_ref().filter(|_| is_asked)?;
+        if !is_asked {
+            return None;
+        }
+        let [first, second] = self.so_far.as_ref()?;
         let has_second = self.phase == Some(VotePhase::Second) || second.iter().any(|n| *n > 0);
         Some(if has_second { second } else { first })
     }

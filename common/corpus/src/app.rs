@@ -68,9 +68,10 @@ fn what_ifs(language: &Language) -> Result<Vec<Entry>> {
     let search = language.plain_messages("search_actions");
     let read = |message: &str| {
         let (name, _) = message.strip_suffix('?')?.split_once(" = ")?;
-        let ending = texts
-            .get(name)
-            .filter(|_| !DEPENDENT_QUESTIONS.contains(&name))?;
+        if DEPENDENT_QUESTIONS.contains(&name) {
+            return None;
+        }
+        let ending = texts.get(name)?;
         // In Chinese and Japanese, the question does not continue the heading.
         let start = texts
             .get("title")?

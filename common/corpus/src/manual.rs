@@ -100,9 +100,8 @@ fn term(item: &str, section: &Entry) -> Option<Entry> {
 /// A definition as a line of its own. The name etcd never has a capital.
 fn capitalised(definition: &str) -> String {
     let mut line = definition.to_owned();
-    if let Some(first) = line
-        .get_mut(..1)
-        .filter(|_| !definition.starts_with("etcd"))
+    if !definition.starts_with("etcd")
+        && let Some(first) = line.get_mut(..1)
     {
         first.make_ascii_uppercase();
     }

@@ -62,7 +62,9 @@ impl Links<'_> {
             let opened = OPENED_BY_THE_APP.iter().find_map(|(folder, word)| {
                 Some((word, path.strip_prefix(folder)?.strip_suffix(".md")?))
             });
-            if let Some((word, name)) = opened.filter(|_| source != FORMAT_OF_LESSONS) {
+            if source != FORMAT_OF_LESSONS
+                && let Some((word, name)) = opened
+            {
                 return format!("{top}{APP}#{word}={name}");
             }
             if let Some(repository) = self.repository {

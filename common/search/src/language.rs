@@ -73,7 +73,10 @@ impl Language {
     pub(crate) fn stem(&self, word: &str) -> String {
         // The English stemmer takes the end of a name such as Brotli for that of an adverb.
         let stemmer = self.stemmer.as_ref();
-        let Some(stemmer) = stemmer.filter(|_| self.tag != "en" || !word.ends_with("li")) else {
+        if self.tag == "en" && word.ends_with("li") {
+            return folded(word);
+        }
+        let Some(stemmer) = stemmer else {
             return folded(word);
         };
         let american = SPELLINGS.iter().find_map(|(british, ending)| {

@@ -235,13 +235,15 @@ impl Reader<'_> {
         self.extend(&mut concept, stems.clone(), likelihood);
         self.extend(&mut concept, completions, PART);
         // "commitIndex" also finds "commit index".
-        for (at, _) in text.char_indices().skip(3).filter(|_| is_known) {
-            let english = &self.languages[0];
-            self.extend(
-                &mut concept,
-                [pair(&english.stem(&text[..at]), &english.stem(&text[at..]))],
-                SYNONYM,
-            );
+        if is_known {
+            for (at, _) in text.char_indices().skip(3) {
+                let english = &self.languages[0];
+                self.extend(
+                    &mut concept,
+                    [pair(&english.stem(&text[..at]), &english.stem(&text[at..]))],
+                    SYNONYM,
+                );
+            }
         }
         if bare.len() > 3 && (language.tag == "de" || Script::of(text) == Some(Script::Katakana)) {
             let is_compound = |word: &str| {

@@ -112,7 +112,11 @@ impl Visitor<'_> for Number64Visitor {
 
     fn visit_str<E: Error>(self, text: &str) -> Result<Number64, E> {
         // `parse` also takes a plus sign.
-        let number = text.parse().ok().filter(|_| !text.starts_with('+'));
+        let number = if text.starts_with('+') {
+            None
+        } else {
+            text.parse().ok()
+        };
         let invalid = || E::invalid_value(Unexpected::Str(text), &self);
         number.map(Number64).ok_or_else(invalid)
     }

@@ -392,7 +392,7 @@ impl Watcher {
             }
             let revision = version.kv.mod_revision;
             if revision != last {
-                revisions = revisions + 1;
+                revisions += 1;
                 last = revision;
                 if revisions > MAX_WATCH_REVISIONS {
                     next = revision;

@@ -74,13 +74,13 @@ impl WriteTxn<'_> {
             if previous.is_none() && (request.ignore_value || request.ignore_lease) {
                 return Err(Error::KeyNotFound);
             }
-            let value = match previous.filter(|_| request.ignore_value) {
-                Some(kept) => &kept.value,
-                None => &request.value,
+            let value = match previous {
+                Some(kept) if request.ignore_value => &kept.value,
+                _ => &request.value,
             };
-            let lease = match previous.filter(|_| request.ignore_lease) {
-                Some(kept) => kept.lease,
-                None => request.lease,
+            let lease = match previous {
+                Some(kept) if request.ignore_lease => kept.lease,
+                _ => request.lease,
             };
             let draft = Draft {
                 key: &request.key,
@@ -100,9 +100,11 @@ impl WriteTxn<'_> {
         self.changes.push(version);
         Ok(PutResponse {
             header: Some(self.header()),
-            prev_kv: previous
-                .filter(|_| request.prev_kv)
-                .map(|previous| previous.kv.clone()),
+            prev_kv: if request.prev_kv {
+                previous.map(|previous| previous.kv.clone())
+            } else {
+                None
+            },
         })
     }
 
@@ -116,11 +118,11 @@ impl WriteTxn<'_> {
         DeleteRangeResponse {
             header: Some(self.header()),
             deleted: i64::try_from(deleted.len()).unwrap_or(i64::MAX),
-            prev_kvs: deleted
-                .iter()
-                .filter(|_| request.prev_kv)
-                .map(|version| version.kv.clone())
-                .collect(),
+            prev_kvs: if request.prev_kv {
+                deleted.iter().map(|version| version.kv.clone()).collect()
+            } else {
+                Vec::new()
+            },
         }
     }
 

@@ -64,9 +64,9 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
 
 fn complete_etcdctl(frame: &Frame, tool: Tool, typed: &[String], prefix: &str) -> Vec<String> {
     // `--flag=value` completes the value.
-    let (flag, value) = match prefix.find('=').filter(|_| prefix.starts_with('-')) {
-        Some(at) => prefix.split_at(at + 1),
-        None => ("", prefix),
+    let (flag, value) = match prefix.find('=') {
+        Some(at) if prefix.starts_with('-') => prefix.split_at(at + 1),
+        _ => ("", prefix),
     };
     let mut typed = typed.to_vec();
     if !flag.is_empty() {

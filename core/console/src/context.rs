@@ -69,9 +69,10 @@ pub(crate) struct CommandContext<'a> {
 impl CommandContext<'_> {
     /// The machine whose files and service the command means. It stays the same when its node stops.
     pub(crate) fn machine(&self) -> NodeId {
-        NodeId::new(1)
-            .filter(|_| !self.is_prompt_chosen && !self.is_in_container)
-            .unwrap_or(self.node)
+        if self.is_prompt_chosen || self.is_in_container {
+            return self.node;
+        }
+        NodeId::new(1).unwrap_or(self.node)
     }
 
     /// A copy of this context with another here-document.

@@ -216,7 +216,7 @@ impl Console {
             }
             if has_asked {
                 index = 0;
-                rounds = rounds + 1;
+                rounds += 1;
             }
         }
     }

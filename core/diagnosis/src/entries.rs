@@ -50,7 +50,11 @@ struct Dated {
 
 impl Dated {
     fn at(self, line: u32) -> Option<Known> {
-        let before = self.known.before.filter(|_| self.line_of_before <= line);
+        let before = if self.line_of_before <= line {
+            self.known.before
+        } else {
+            None
+        };
         (self.line <= line).then_some(Known {
             before,
             ..self.known
@@ -179,9 +183,11 @@ impl Tree<'_> {
     /// index and its last entry.
     pub(crate) fn stretches(self, log: EntryId) -> impl Iterator<Item = (Index, EntryId)> {
         let stretch = move |last: EntryId| {
-            let lowest = self
-                .lowest(last.term)
-                .filter(|_| !self.is_disputed(last.term));
+            let lowest = if self.is_disputed(last.term) {
+                None
+            } else {
+                self.lowest(last.term)
+            };
             (
                 lowest.map_or(last.index, |index| index.min(last.index)),
                 last,

@@ -136,7 +136,11 @@ impl Test {
                 role,
                 term,
             } = replay.lane_state(number);
-            let saved_vote = node.saved_vote.filter(|_| node.saved_term == term);
+            let saved_vote = if node.saved_term == term {
+                node.saved_vote
+            } else {
+                None
+            };
             let vote = match saved_vote {
                 Some(saved) => usize::try_from(saved)
                     .ok()

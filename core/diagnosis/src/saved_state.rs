@@ -132,7 +132,10 @@ impl SavedLog {
 
     pub(crate) fn item(&self, index: Index, items: &[Item]) -> Option<Item> {
         let position = usize::try_from(index - self.first).ok()?;
-        let id = self.items.get(position).filter(|_| index > self.covered)?;
+        if index <= self.covered {
+            return None;
+        }
+        let id = self.items.get(position)?;
         Some(items[*id as usize])
     }
 
@@ -148,7 +151,10 @@ impl SavedLog {
     /// The last entry of the log, unless it has none beyond its snapshot.
     pub(crate) fn last(&self, items: &[Item]) -> Option<EntryId> {
         let index = self.last_index();
-        let term = self.term_at(index, items).filter(|_| self.is_known)?;
+        if !self.is_known {
+            return None;
+        }
+        let term = self.term_at(index, items)?;
         Some(EntryId { term, index })
     }
 }

@@ -136,7 +136,8 @@ impl Transitions {
                 MessageKind::PreVoteResponse => Some(Reason::PreVotes),
                 _ => None,
             },
-            _ => self.input.filter(|_| !event.is_first_of_step()),
+            _ if event.is_first_of_step() => None,
+            _ => self.input,
         };
     }
 

@@ -126,7 +126,8 @@ impl<'a> Writer<'a> {
                         }
                         Input::ReceiveAndRestart(_) => {
                             // The order would wait for the reply, and so for the slow disk.
-                            if let Some(line) = cause.as_mut().filter(|_| !waits)
+                            if !waits
+                                && let Some(line) = cause.as_mut()
                                 && transition
                                     .is_some_and(|known| self.model.sent_in(known).is_empty())
                             {

@@ -85,11 +85,8 @@ impl<'a, V: Visitor> Steps<'a, V> {
         let has_rivals = model.pasts[origin.cluster[model.size]].has_had_rival_leaders();
         for (at, node) in origin.cluster[..model.size].iter().enumerate() {
             let outlook = &model.outlooks[*node as usize];
-            for &input in outlook
-                .moves
-                .iter()
-                .chain(&outlook.rival_move.filter(|_| has_rivals))
-            {
+            let rival_move = if has_rivals { outlook.rival_move } else { None };
+            for &input in outlook.moves.iter().chain(&rival_move) {
                 self.give(at, input, Self::decide_fates);
             }
         }
@@ -211,7 +208,9 @@ impl<'a, V: Visitor> Steps<'a, V> {
             return;
         }
         self.visitor.visit(&self.state, &self.parts, self.gaps);
-        if let Some(copy) = self.released.filter(|_| delayed.count() < self.room) {
+        if let Some(copy) = self.released
+            && delayed.count() < self.room
+        {
             self.state.delayed = delayed.with(copy);
             self.visitor.visit(&self.state, &self.parts, self.gaps);
             self.state.delayed = delayed;

@@ -65,9 +65,11 @@ impl Answers {
     fn refuted(table: &Table, violation: Violation) -> Self {
         let resolved = consistency::resolve(table).ok();
         // Showing who can win after an unsafe membership change explains why it is dangerous.
-        let careless = resolved
-            .as_ref()
-            .filter(|_| violation.property() == Property::Membership);
+        let careless = if violation.property() == Property::Membership {
+            resolved.as_ref()
+        } else {
+            None
+        };
         let candidates = careless.map_or(Vec::new(), |state| {
             Candidate::all(state, state.complete().as_deref(), None)
         });

@@ -194,10 +194,13 @@ pub(crate) fn elections(state: &State<'_>, all: &[Candidate]) -> Vec<Wording> {
     let standing = state
         .rows()
         .filter(|(_, row)| row.is_candidate && !row.is_down);
-    let pairs = (0..all.len()).flat_map(|one| (one + 1..all.len()).map(move |other| (one, other)));
-    let split = pairs
-        .filter(|_| state.table.has_membership())
-        .find_map(|(one, other)| split(state, &all[one], &all[other]));
+    let mut pairs =
+        (0..all.len()).flat_map(|one| (one + 1..all.len()).map(move |other| (one, other)));
+    let split = if state.table.has_membership() {
+        pairs.find_map(|(one, other)| split(state, &all[one], &all[other]))
+    } else {
+        None
+    };
     standing
         .filter_map(|(at, _)| prospect(state, at))
         .chain(split)
@@ -217,15 +220,11 @@ fn prospect(state: &State<'_>, row: usize) -> Option<Wording> {
         ));
     }
     // A node that is down or in a later term may have granted its vote before.
-    let grants = |other: usize| match state
-        .vote(other)
-        .flatten()
-        .filter(|_| state.terms[other] == term)
-    {
-        Some(chosen) => Some(chosen == itself),
-        None if state.has_stood(other, term) => Some(false),
-        None if state.terms[other] > term => None,
-        None => {
+    let grants = |other: usize| match state.vote(other).flatten() {
+        Some(chosen) if state.terms[other] == term => Some(chosen == itself),
+        _ if state.has_stood(other, term) => Some(false),
+        _ if state.terms[other] > term => None,
+        _ => {
             let fits = rank(state.logs[other].as_deref()?) <= rank(log);
             (!fits || !state.table.rows[other].is_down).then_some(fits)
         }
@@ -261,9 +260,10 @@ fn prospect(state: &State<'_>, row: usize) -> Option<Wording> {
 fn split(state: &State<'_>, one: &Candidate, other: &Candidate) -> Option<Wording> {
     let ways = |own: &Candidate, taken: &[usize]| {
         let row = own.node.index();
-        let log = state.logs[row]
-            .as_deref()
-            .filter(|_| own.can_win == Verdict::Yes)?;
+        if own.can_win != Verdict::Yes {
+            return None;
+        }
+        let log = state.logs[row].as_deref()?;
         let free = Vec::from_iter(
             own.voters
                 .iter()

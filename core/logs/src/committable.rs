@@ -27,7 +27,10 @@ impl Committable {
         let is_shown =
             !state.table.rows[row].match_indexes.is_empty() || state.complete().is_some();
         let term = state.terms[row];
-        let log = state.logs[row].as_deref().filter(|_| is_shown)?;
+        if !is_shown {
+            return None;
+        }
+        let log = state.logs[row].as_deref()?;
         let among = |latest: u64| {
             let mut own = before(log, term).len().max(state.table.hidden()) + 1..=log.len();
             let last = own.rfind(|&index| {
@@ -71,8 +74,10 @@ fn replicated(state: &State<'_>, leader: usize, row: usize, latest: u64) -> usiz
         return own.match_index(node(row)).map_or(0, length);
     }
     let logs = state.logs[row].as_ref().zip(state.logs[leader].as_ref());
-    logs.filter(|_| state.terms[row] <= latest)
-        .map_or(0, |(log, sent)| shared(log, sent))
+    match logs {
+        Some((log, sent)) if state.terms[row] <= latest => shared(log, sent),
+        _ => 0,
+    }
 }
 
 /// The count for the last entry that the leader may commit, and for the next. Without a leader, it is made for the node

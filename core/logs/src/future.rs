@@ -84,7 +84,9 @@ impl Electorate {
     /// the table has configurations, only the nodes that can win at once are listed.
     pub(crate) fn possible_leaders(&self, logs: &[Vec<u64>]) -> Vec<usize> {
         let mut leaders = self.winners(logs);
-        while let Some(lowest) = floor(logs, &leaders).filter(|_| !self.has_membership) {
+        while !self.has_membership
+            && let Some(lowest) = floor(logs, &leaders)
+        {
             let is_new = |row: &usize| !leaders.contains(row) && rank(&logs[*row]) >= lowest;
             let added: Vec<usize> = (0..logs.len()).filter(is_new).collect();
             if added.is_empty() {
@@ -104,13 +106,13 @@ impl Electorate {
         let mut rounds = Vec::new();
         let mut current = logs.to_vec();
         for (term, planned) in (self.highest + 1..).zip(moves) {
-            self.membership
-                .may_stand(
-                    planned.leader,
-                    &current[planned.leader],
-                    self.commits[planned.leader],
-                )
-                .then_some(())?;
+            if !self.membership.may_stand(
+                planned.leader,
+                &current[planned.leader],
+                self.commits[planned.leader],
+            ) {
+                return None;
+            }
             let round = Round::play(&self.membership, &current, term, planned, |_| true)?;
             current = round.logs_after().to_vec();
             rounds.push(round);

@@ -68,9 +68,10 @@ impl Names {
             let id = word
                 .strip_prefix('n')
                 .and_then(|digits| NodeId::new(digits.parse().ok()?));
-            named += &id
-                .filter(|_| !is_quoted)
-                .map_or_else(|| word.to_owned(), |known| self.name(known));
+            named += &match id {
+                Some(known) if !is_quoted => self.name(known),
+                _ => word.to_owned(),
+            };
             named += &piece[word.len()..];
             is_quoted ^= piece.ends_with(['“', '”', '„', '«', '»', '「', '」']);
         }

@@ -32,9 +32,10 @@ fn last_index(state: &State<'_>, row: usize) -> usize {
 fn outsider(state: &State<'_>, row: usize) -> Option<Wording> {
     let own = &state.table.rows[row];
     let membership = &state.membership;
-    let log = state.logs[row]
-        .as_deref()
-        .filter(|_| own.leads || own.is_candidate)?;
+    if !own.leads && !own.is_candidate {
+        return None;
+    }
+    let log = state.logs[row].as_deref()?;
     let moments = [
         (before(log, state.terms[row]), 0),
         (log, state.least_commit(row)),

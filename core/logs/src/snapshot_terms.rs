@@ -19,9 +19,10 @@ pub(crate) struct Guess {
 /// Fills in the terms that the snapshots of some rows cover. `hidden` entries precede the logs of the rows.
 pub(crate) fn fill(rows: &mut [Row], hidden: usize, changes: &Changes) -> Guess {
     let end = |row: &Row| {
-        let count = length(row.snapshot)
-            .checked_sub(hidden)
-            .filter(|_| row.is_folded)?;
+        if !row.is_folded {
+            return None;
+        }
+        let count = length(row.snapshot).checked_sub(hidden)?;
         Some((count, *row.log()?.get(count.checked_sub(1)?)?))
     };
     let mut points: Vec<(usize, u64)> = rows.iter().filter_map(end).collect();
@@ -55,11 +56,10 @@ pub(crate) fn fill(rows: &mut [Row], hidden: usize, changes: &Changes) -> Guess 
                     .flat_map(|leader| &leader.match_indexes)
                     .filter(|(peer, _)| peer.index() == at);
                 let firm = matched.fold(row.least_commit(), |last, (_, &index)| last.max(index));
-                Some((
-                    row.log()
-                        .filter(|_| end(row).is_none_or(|own| own < point))?,
-                    length(firm).saturating_sub(hidden),
-                ))
+                if end(row).is_some_and(|own| own >= point) {
+                    return None;
+                }
+                Some((row.log()?, length(firm).saturating_sub(hidden)))
             })
             .collect();
         let firmness = |start: &[u64]| {

@@ -230,7 +230,10 @@ impl Survival {
 
     fn example(&self, cell: Cell, survives: bool) -> Option<Example> {
         let leader = self.leader(cell, self.table.term_at(cell)?, survives)?;
-        let (start, logs) = self.start.as_ref().filter(|_| !self.is_in_doubt(cell))?;
+        if self.is_in_doubt(cell) {
+            return None;
+        }
+        let (start, logs) = self.start.as_ref()?;
         sequel(start.clone(), Electorate::of(start).takeover(logs, leader)?)
     }
 }

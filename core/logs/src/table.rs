@@ -394,9 +394,9 @@ impl Table {
         let mut table = self.clone();
         let entry = (term, length(index));
         table.changes.remove(&entry);
-        table
-            .changes
-            .extend(configuration.filter(|_| term > 0).map(|own| (entry, own)));
+        if term > 0 {
+            table.changes.extend(configuration.map(|own| (entry, own)));
+        }
         table.checked()
     }
 

@@ -42,7 +42,10 @@ impl fmt::Display for Table {
                 let term = row.term.map(|term| format!(" term {term}"));
                 (row.leads).then(|| format!("leads{}", term.unwrap_or_default()))
             },
-            |row| Some(format!("term {}", row.term.filter(|_| !row.leads)?)),
+            |row| match row.term {
+                Some(term) if !row.leads => Some(format!("term {term}")),
+                _ => None,
+            },
             |row| match row.vote? {
                 Some(candidate) => Some(format!("voted for {candidate}")),
                 None => Some("voted for nobody".to_owned()),

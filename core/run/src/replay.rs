@@ -327,7 +327,11 @@ impl Replay {
     }
 
     fn step_world(&mut self, until: Micros, error: ReplayError) -> Result<(), ReplayError> {
-        self.run.step_world(until).then_some(()).ok_or(error)
+        if self.run.step_world(until) {
+            Ok(())
+        } else {
+            Err(error)
+        }
     }
 }
 

@@ -68,9 +68,9 @@ pub(crate) struct Annotation(Compact<Word>);
 impl Annotation {
     #[inline]
     pub(crate) fn new(marks: Marks, notes: SmallVec<[Note; 1]>) -> Self {
-        let word = match marks.pack().filter(|_| notes.is_empty()) {
-            Some(bits) => Word::Packed(ShiftUsize::new(bits)),
-            None => Word::Shared(Rc::new(Full { marks, notes })),
+        let word = match marks.pack() {
+            Some(bits) if notes.is_empty() => Word::Packed(ShiftUsize::new(bits)),
+            _ => Word::Shared(Rc::new(Full { marks, notes })),
         };
         Self(word.into())
     }

@@ -367,7 +367,10 @@ impl<'a> Describer<'a> {
             scope.path(implemented);
         }
         let is_usable = mentioned.borrow().is_subset(known) && !is_hidden(&self.crates[item]);
-        of_target.or_else(first_name).filter(|_| is_usable)
+        if !is_usable {
+            return None;
+        }
+        of_target.or_else(first_name)
     }
 }
 

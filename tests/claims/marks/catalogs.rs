@@ -247,10 +247,11 @@ fn was_deleted(run: &Run, frame: &Frame, node: &NodeFrame, key: &[u8]) -> bool {
         match event {
             NodeEvent::Applied { changes, index } => {
                 // The paper's Raft reports its contents once for all entries that it applies together.
-                let written = node
-                    .entry(*index)
-                    .filter(|_| node.has_paper_raft())
-                    .map(Subject::of_entry);
+                let written = if node.has_paper_raft() {
+                    node.entry(*index).map(Subject::of_entry)
+                } else {
+                    None
+                };
                 had_key |= written.is_some_and(|write| {
                     write.written_key() == Some(key) && write.value().is_some()
                 });

@@ -130,7 +130,11 @@ fn check_applied(
     let row = rows
         .iter()
         .position(|own| own.contains(&node.applied_index().min(node.last_index())));
-    let expected = row.filter(|_| node.role().is_some() && has(column, ".askable"));
+    let expected = if node.role().is_some() && has(column, ".askable") {
+        row
+    } else {
+        None
+    };
     let is_so = match (inside(column, ".applied circle").first(), expected) {
         (Some(start), Some(place)) => {
             let shape = inside(cells[place], "rect")[0];

@@ -301,7 +301,7 @@ fn check_marks(
         ("lastApplied", lags.then(|| node.applied_index())),
     ];
     for (name, known) in expected {
-        let held = known.filter(|_| !is_blank);
+        let held = if is_blank { None } else { known };
         let mark = inside(row, &format!("[data-mark='{name}']")).pop();
         let shown: Option<u64> = mark.map(|it| number(it, "data-index"));
         ensure(shown == held, || {

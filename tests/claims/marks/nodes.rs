@@ -42,9 +42,11 @@ fn check_shape(
     let lesson = rendered.view.throttled.lesson.as_ref();
     let focus = lesson.and_then(|scene| scene.focus.as_ref()?.get(scene.current));
     let frame = rendered.frame;
-    let role = node
-        .role()
-        .filter(|_| focus.is_none_or(|named| !named.hides_roles));
+    let role = if focus.is_none_or(|named| !named.hides_roles) {
+        node.role()
+    } else {
+        None
+    };
     let is_candidate = matches!(role, Some(Role::Candidate | Role::PreCandidate));
     let marks = [
         (

@@ -87,11 +87,10 @@ fn check_subject(rendered: &Rendered<'_>) -> Result<(), String> {
             .map(|it| attribute(it, "data-subject")),
     );
     ensure(framed.len() <= 1, || format!("{framed:?} have frames"))?;
-    let Some(stop) = rendered
-        .view
-        .stop()
-        .filter(|_| !rendered.frame.has_kubernetes())
-    else {
+    if rendered.frame.has_kubernetes() {
+        return Ok(());
+    }
+    let Some(stop) = rendered.view.stop() else {
         return Ok(());
     };
     let mut keys = Vec::new();

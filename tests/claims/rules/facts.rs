@@ -353,7 +353,12 @@ impl<'a> Facts<'a> {
         if self.term() > self.was.term {
             (None, None)
         } else {
-            (self.was.vote, self.was.leader.filter(|_| !self.is_paper()))
+            let leader = if self.is_paper() {
+                None
+            } else {
+                self.was.leader
+            };
+            (self.was.vote, leader)
         }
     }
 
@@ -396,11 +401,11 @@ impl<'a> Facts<'a> {
 
     /// The term of an entry after the step, which may have put it into a snapshot.
     pub(super) fn final_term(&self, index: u64) -> Option<u64> {
-        let committed = self
-            .history
-            .terms
-            .get(&index)
-            .filter(|_| index < self.is.first_index);
+        let committed = if index < self.is.first_index {
+            self.history.terms.get(&index)
+        } else {
+            None
+        };
         self.is.term_at(index).or(committed.copied())
     }
 

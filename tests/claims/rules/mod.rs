@@ -79,7 +79,10 @@ impl Verdicts {
                 start = before.clone();
             }
             let has_ended = tracker.observe(event, &before, &frame);
-            let Some(step) = tracker.latest().filter(|_| has_ended) else {
+            if !has_ended {
+                continue;
+            }
+            let Some(step) = tracker.latest() else {
                 continue;
             };
             let facts = Facts::new(run, [&start, &frame], step, &mut history);

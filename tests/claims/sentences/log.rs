@@ -162,7 +162,10 @@ fn proposed<'m>(moment: &'m Moment<'_>, leader: NodeId) -> Option<&'m LogEntry> 
     };
     let term = moment.node(leader).term;
     let entry = entries.first().filter(|entry| entry.term() == term);
-    entry.filter(|_| node == leader && moment.has_role(leader, Role::Leader))
+    if node != leader || !moment.has_role(leader, Role::Leader) {
+        return None;
+    }
+    entry
 }
 
 /// Whether a cluster has another member.

@@ -72,10 +72,11 @@ pub(super) fn named(moment: &Moment<'_>, text: &str, within: RangeInclusive<u64>
             .split(' ')
             .filter_map(|word| word.parse().ok())
             .collect();
-        return indexes
-            .last()
-            .copied()
-            .filter(|_| indexes.iter().all(|index| within.contains(index)));
+        return if indexes.iter().all(|index| within.contains(index)) {
+            indexes.last().copied()
+        } else {
+            None
+        };
     }
     [is(moment), &was(moment)]
         .into_iter()

@@ -176,7 +176,11 @@ fn is_carried(diagram: &Diagram<'_>, sent: u64, packet: &Packet, said: &str) -> 
         .trace()
         .message_type(EventId(sent))
         .unwrap_or_default();
-    let rest = said.strip_prefix(&*name).filter(|_| packet.label != 0);
+    let rest = if packet.label != 0 {
+        said.strip_prefix(&*name)
+    } else {
+        None
+    };
     let carried = rest.unwrap_or(said).trim_start();
     let more = format!(" +{}", packet.entries.saturating_sub(1));
     let value = carried.strip_suffix(&more).unwrap_or(carried);

@@ -174,7 +174,11 @@ fn is_no_op(entry: &LogEntry) -> bool {
 }
 
 fn command(entry: &LogEntry) -> String {
-    let text = entry.as_command().filter(|_| !is_no_op(entry));
+    let text = if is_no_op(entry) {
+        None
+    } else {
+        entry.as_command()
+    };
     serde_json::to_string(&text).expect("a text can be written as JSON")
 }
 

@@ -90,14 +90,11 @@ fn compaction_keeps_the_entry_after_the_snapshot() {
                 .collect();
             let line = lab.event("save", 0, json!({"state": [1, 0, log]}));
             let written = lab.with("/state/2", |items| {
-                for item in items
-                    .as_array_mut()
-                    .unwrap()
-                    .iter_mut()
-                    .filter(|_| has_indexes)
-                {
-                    item["Index"] =
-                        json!(item["Command"].as_i64().map_or(2, |command| command - 100));
+                if has_indexes {
+                    for item in items.as_array_mut().unwrap().iter_mut() {
+                        item["Index"] =
+                            json!(item["Command"].as_i64().map_or(2, |command| command - 100));
+                    }
                 }
             });
             let expected = (next == 4).then_some((line, "keep-log-after-snapshot"));

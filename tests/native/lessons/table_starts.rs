@@ -390,7 +390,9 @@ fn the_logs_of_a_correct_run_are_never_impossible() {
                     drop(run.act(action));
                 }
                 let now = current_table(system, run.frame()).ok();
-                if let Some(reached) = now.as_ref().filter(|_| now != last) {
+                if now != last
+                    && let Some(reached) = now.as_ref()
+                {
                     let answers = Answers::of(reached);
                     let context = format!(
                         "{system:?}, seed {seed}: {reached}: {:?}",

@@ -134,7 +134,9 @@ impl Walk {
             real.iter()
                 .any(|own| (1..).zip(&own.log).any(|entry| entry == (index, &term)))
         };
-        self.changes.keys().all(is_held).then_some(())?;
+        if !self.changes.keys().all(is_held) {
+            return None;
+        }
         let mut is_stated = || self.dice.roll(4) < share;
         let rows = real.into_iter().map(|mut own| {
             if !is_stated() {

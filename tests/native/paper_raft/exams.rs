@@ -59,7 +59,11 @@ fn nodes_that_start_from_the_table_of_a_run_are_as_in_that_run() {
                 let real = run.real_raft_node(node).unwrap();
                 let own = run.frame().node(node).unwrap();
                 let members = (!real.log.is_empty()).then(|| own.configuration.clone());
-                let matched = real.match_index.filter(|_| text.contains("matchIndex"));
+                let matched = if text.contains("matchIndex") {
+                    real.match_index
+                } else {
+                    None
+                };
                 (
                     real.log,
                     real.term,

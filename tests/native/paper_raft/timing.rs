@@ -304,7 +304,7 @@ fn victories(mut servers: Vec<Server>, minimum: Option<u64>, until: u64) -> Vec<
             } else if own.due == now {
                 own.timeouts[0] = own.timeouts[1];
                 own.leader = None;
-                own.term = own.term + 1;
+                own.term += 1;
                 own.has_voted = true;
                 own.votes = 1;
                 own.due = now + own.timeouts[0];

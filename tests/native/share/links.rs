@@ -129,17 +129,21 @@ fn huge_links_are_refused() {
     }
 }
 
+/// Asserts that a recording with this action is refused with these words.
+fn refused(action: Action, wanted: &str) {
+    let mut recording = recordings::any(&mut Random::new(1), 0);
+    recording.actions.push(RecordedAction {
+        step: 1,
+        at: 1,
+        action,
+    });
+    let error = limits::check(&recording).expect_err(wanted).to_string();
+    assert!(error.contains(wanted), "{error}\n{wanted}");
+}
+
 /// The limits of actions apply to links and files.
 #[test]
 fn an_action_cannot_ask_for_too_much() {
-    let refused = |action: Action, wanted: &str| {
-        let mut recording = recordings::any(&mut Random::new(1), 0);
-        let step = 1;
-        let at = 1;
-        recording.actions.push(RecordedAction { step, at, action });
-        let error = limits::check(&recording).expect_err(wanted).to_string();
-        assert!(error.contains(wanted), "{error}\n{wanted}");
-    };
     let node = n(1);
     let day = 86_400_000_001;
     let jump = ClockChange::Jump(u64::MAX);

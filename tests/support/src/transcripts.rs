@@ -96,7 +96,11 @@ pub fn sessions(recording: &str) -> Vec<RecordedCommand> {
         let last = sessions.last().and_then(|command| command.printed.last());
         let has_ended =
             sessions.is_empty() || last.is_some_and(|printed| printed.starts_with("[exit "));
-        let command = line.strip_prefix("$ ").filter(|_| has_ended);
+        let command = if has_ended {
+            line.strip_prefix("$ ")
+        } else {
+            None
+        };
         if let Some(command) = command {
             let mut command = vec![command.to_owned()];
             if command[0].ends_with("<<'E'") {

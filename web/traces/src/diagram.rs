@@ -46,9 +46,11 @@ fn columns(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Column> {
         .map(|(event, pair)| {
             let old = pair[0][event.node].term;
             let new = pair[1][event.node].term;
-            let entered = new
-                .filter(|_| new != old)
-                .and_then(|term| u64::try_from(term).ok());
+            let entered = if new != old {
+                new.and_then(|term| u64::try_from(term).ok())
+            } else {
+                None
+            };
             Column {
                 line: event.line,
                 node: number(event.node),

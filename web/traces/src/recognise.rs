@@ -28,7 +28,10 @@ pub fn is_trace(start: &[u8]) -> bool {
 /// The beginning of the content, if the file's header has no optional field other than the name (RFC 1952).
 fn unpacked_start(start: &[u8]) -> Option<Vec<u8>> {
     const NAMED: u8 = 8;
-    let body = start.get(10..).filter(|_| is_gzip(start))?;
+    let body = start.get(10..)?;
+    if !is_gzip(start) {
+        return None;
+    }
     let deflated = if start[3] & NAMED == 0 {
         body
     } else {

@@ -151,7 +151,11 @@ impl Viewer {
     }
 
     fn limits(&self, place: usize) -> Vec<String> {
-        let cut = self.cut_line.filter(|_| place + 1 == self.tests.len());
+        let cut = if place + 1 == self.tests.len() {
+            self.cut_line
+        } else {
+            None
+        };
         let mut all = vec![CHECKED.to_owned()];
         all.extend_from_slice(&self.tests[place].verdict.caveats);
         all.extend(cut.map(|line| {

@@ -23,9 +23,12 @@ pub(crate) fn go() -> Result<Option<Command>> {
 
 /// The folder with the client for Java and all that it needs, if there are a JDK and Maven.
 pub(crate) fn jetcd() -> Result<Option<PathBuf>> {
-    let Some(maven) = which("mvn").filter(|_| which("javac").is_some()) else {
+    let Some(maven) = which("mvn") else {
         return Ok(None);
     };
+    if which("javac").is_none() {
+        return Ok(None);
+    }
     let project = crate::root()
         .join("tests/clients/java/pom.xml")
         .canonicalize()?;

@@ -54,7 +54,9 @@ impl Choice {
         if wanted.is_empty() && grouped.is_empty() {
             // A test that is asked for by name may be in any step.
             grouped.extend(&BASIC);
-            grouped.extend(FURTHER.iter().filter(|_| !names.is_empty()));
+            if !names.is_empty() {
+                grouped.extend(FURTHER.iter());
+            }
         }
         let is_useful = |name: &&str| names.is_empty() || WITH_NAMED_TESTS.contains(name);
         wanted.extend(grouped.iter().map(|step| step.name).filter(is_useful));

@@ -154,16 +154,18 @@ fn departure(case: &Case, base: &BaseUrl, of: &Departure, table: Option<String>)
         indented(&format!("{} ({})", of.rule.demand(), of.rule.source())),
     ];
     paragraphs.extend(table);
-    paragraphs.extend(of.change.filter(|_| is_first).map(|change| {
-        let link = base.or_hash(&format!("change={change}"));
-        let line = if base.is_given() {
-            link
-        } else {
-            format!("glassraft open '{link}'")
-        };
-        indented("The app plays a short run with a mistake of this kind:")
-            + &format!("    {line}\n")
-    }));
+    if is_first {
+        paragraphs.extend(of.change.map(|change| {
+            let link = base.or_hash(&format!("change={change}"));
+            let line = if base.is_given() {
+                link
+            } else {
+                format!("glassraft open '{link}'")
+            };
+            indented("The app plays a short run with a mistake of this kind:")
+                + &format!("    {line}\n")
+        }));
+    }
     paragraphs
 }
 

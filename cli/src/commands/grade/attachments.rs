@@ -14,7 +14,11 @@ pub(super) fn gather(paths: &[PathBuf], archives: &mut Archives) -> anyhow::Resu
     let mut by_student: BTreeMap<String, Vec<(&Path, String)>> = BTreeMap::new();
     let mut gathered = Vec::new();
     for path in paths {
-        let name = path.file_name().filter(|_| path.is_file());
+        let name = if path.is_file() {
+            path.file_name()
+        } else {
+            None
+        };
         match name.and_then(|it| attachment(it.to_str()?)) {
             Some((student, original)) => by_student
                 .entry(student)

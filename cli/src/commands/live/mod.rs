@@ -189,7 +189,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
     };
     // By default, the app has the port before that of the first node.
     for place in 0..=u16::from(possible) {
-        let chosen = options.app_port.filter(|_| place == 0);
+        let chosen = if place == 0 { options.app_port } else { None };
         let port = match options.port {
             _ if let Some(port) = chosen => port,
             0 => 0,

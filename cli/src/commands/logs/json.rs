@@ -164,12 +164,11 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
             .iter()
             .map(|tied| node_numbers(tied))
             .collect(),
-        majorities: answers
-            .candidates()
-            .iter()
-            .filter(|_| reading.table().has_membership())
-            .map(needs)
-            .collect(),
+        majorities: if reading.table().has_membership() {
+            answers.candidates().iter().map(needs).collect()
+        } else {
+            Vec::new()
+        },
         elections: texts(answers.elections()),
         acknowledgements: texts(answers.acknowledgements()),
         applications: texts(answers.applications()),

@@ -267,9 +267,11 @@ fn repair(repaired: &Repaired) -> String {
 
 /// The configuration and the snapshot of a node, in a table that has such things.
 fn note(table: &Table, node: NodeId) -> String {
-    let configuration = table
-        .configuration_of(node)
-        .filter(|_| table.has_membership());
+    let configuration = if table.has_membership() {
+        table.configuration_of(node)
+    } else {
+        None
+    };
     let snapshot = table
         .row(node)
         .map(Row::snapshot)

@@ -127,7 +127,10 @@ pub(super) fn first_name(code: &str) -> &str {
 
 /// The code, if it is a single identifier.
 pub(super) fn whole_name(code: &str) -> Option<&str> {
-    Some(code).filter(|_| !code.is_empty() && first_name(code) == code)
+    if code.is_empty() || first_name(code) != code {
+        return None;
+    }
+    Some(code)
 }
 
 /// A file without the lines that were added earlier.
@@ -219,7 +222,11 @@ fn code_of(line: &str, open: &mut Option<&'static str>) -> String {
             (Some(_), '\\') => length += rest[1..].chars().next().map_or(0, char::len_utf8),
             (Some(quote), _) => {
                 code.push(character);
-                *open = Some(quote).filter(|_| !rest.starts_with(quote) && character != '\n');
+                *open = if !rest.starts_with(quote) && character != '\n' {
+                    Some(quote)
+                } else {
+                    None
+                };
             }
             (None, '/') if rest.starts_with("//") => break,
             (None, '/') if rest.starts_with("/*") => (*open, length) = (Some("*/"), 2),

@@ -152,7 +152,9 @@ impl Request {
                 file.is_none() || nodes.is_none(),
                 "--nodes cannot be combined with a FILE, because the file sets the number of nodes"
             );
-            if let Some(name) = shaped_by.filter(|_| file.is_some()) {
+            if file.is_some()
+                && let Some(name) = shaped_by
+            {
                 bail!(
                     "--{name} cannot be combined with a FILE, because the file sets the clients, nodes and faults"
                 );

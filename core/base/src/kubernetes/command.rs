@@ -106,7 +106,7 @@ fn last_manager<'a>(object: &'a Value, previous: Option<&Value>) -> Option<&'a V
     let is_scaled = replicas(object) != previous.and_then(replicas);
     let again = || {
         let mut scaled = now.iter().filter(|entry| entry["subresource"] == "scale");
-        scaled.next().filter(|_| is_scaled)
+        if is_scaled { scaled.next() } else { None }
     };
     differs(&["manager", "subresource"])
         .or_else(|| differs(&["manager", "subresource", "time"]))

@@ -37,7 +37,9 @@ fn add_fields(object: &mut Map<String, Value>, of: &str, message: &[u8], depth: 
     let known = schema::fields(of);
     for (number, raw) in fields(message) {
         let found = known.iter().find(|field| field.number == number);
-        if let Some(field) = found.filter(|_| depth < MAX_DEPTH) {
+        if depth < MAX_DEPTH
+            && let Some(field) = found
+        {
             add_field(object, field, raw, depth);
         }
     }
@@ -77,7 +79,11 @@ fn add_field(object: &mut Map<String, Value>, field: &Field, raw: Raw<'_>, depth
 fn value(shape: &str, raw: Raw<'_>, depth: usize) -> Option<Value> {
     if let Some(shape) = shape.strip_prefix('?') {
         let is_zero = matches!(raw, Raw::Number(0) | Raw::Bytes([]));
-        return value(shape, raw, depth).filter(|_| !is_zero);
+        return if is_zero {
+            None
+        } else {
+            value(shape, raw, depth)
+        };
     }
     if let Some(element) = shape.strip_prefix("[]") {
         // A list as the value of a map is a message of its own.

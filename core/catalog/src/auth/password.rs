@@ -35,11 +35,14 @@ impl Password {
 
     /// The password of a request in the log. Decodes its hash or, if no member has hashed it yet, hashes the plain text.
     pub(crate) fn of_request(password: &str, hashed: &str, salt: u64) -> Self {
-        let hashed = STANDARD
-            .decode(hashed)
-            .ok()
-            .filter(|_| !hashed.is_empty())
-            .and_then(|bytes| Self::decode(&bytes[..]).ok());
+        let hashed = if hashed.is_empty() {
+            None
+        } else {
+            STANDARD
+                .decode(hashed)
+                .ok()
+                .and_then(|bytes| Self::decode(&bytes[..]).ok())
+        };
         hashed.unwrap_or_else(|| Self::new(password, salt))
     }
 

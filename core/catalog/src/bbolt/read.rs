@@ -217,10 +217,11 @@ impl Database {
         let Some((_, value)) = self.buckets.iter().find(|(key, _)| key == name) else {
             return Ok(None);
         };
-        let root = self
-            .order
-            .index(value, 0, 8)
-            .filter(|_| value.len() >= BUCKET_BYTES);
+        let root = if value.len() >= BUCKET_BYTES {
+            self.order.index(value, 0, 8)
+        } else {
+            None
+        };
         let pairs = match root.ok_or(FileError::Bucket(name))? {
             0 => leaf(self.order, &value.slice(BUCKET_BYTES..)).ok_or(FileError::Bucket(name))?,
             page => self.tree(page)?,
@@ -268,9 +269,10 @@ impl Database {
             .index(rest, 12, 4)?
             .checked_add(1)?
             .checked_mul(self.page_bytes)?;
-        let page = rest
-            .get(..size)
-            .filter(|_| self.order.index(rest, 0, 8) == Some(id))?;
+        let page = rest.get(..size)?;
+        if self.order.index(rest, 0, 8) != Some(id) {
+            return None;
+        }
         Some(self.file.slice_ref(page))
     }
 }

@@ -273,7 +273,9 @@ fn transfer(
             path::short(source)
         ));
     }
-    if let Some(bytes) = machines.read(source).filter(|_| !is_move) {
+    if let Some(bytes) = machines.read(source)
+        && !is_move
+    {
         return machines
             .write(target, bytes)
             .map_err(|why| format!("{shown}: {why}"));

@@ -57,9 +57,10 @@ pub(super) fn node(machines: &mut Machines<'_>, flags: &Flags) -> Result<NodeId,
                 .map(|_| owner)
         })
         .or_else(|| {
-            NodeId::first(MAX_NODES)
-                .filter(|_| flags.is_existing())
-                .find(is_awaited)
+            if !flags.is_existing() {
+                return None;
+            }
+            NodeId::first(MAX_NODES).find(is_awaited)
         });
     if let Some(node) = known {
         return Some(node)

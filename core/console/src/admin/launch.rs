@@ -37,7 +37,7 @@ impl Launch<'_, '_> {
             self.load(&member, directory)?;
         } else if self.machines.disk_paths(node).contains(&member) {
             self.keep_disk()?;
-        } else if let Some(contact) = self.machines.awaiting(node).filter(|_| may_join) {
+        } else if may_join && let Some(contact) = self.machines.awaiting(node) {
             self.join(contact)?;
             return Ok(Next::Join);
         } else if self.describes_present_member()? {
@@ -116,10 +116,8 @@ impl Launch<'_, '_> {
             ));
         }
         machines.choose_data_dir(node, self.data_dir);
-        if let Some(urls) = self
-            .flags
-            .peer_urls()
-            .filter(|_| machines.fact(node, Fact::PeerUrls).is_none())
+        if let Some(urls) = self.flags.peer_urls()
+            && machines.fact(node, Fact::PeerUrls).is_none()
         {
             machines.show_peer_urls(node, urls);
         }

@@ -47,7 +47,9 @@ pub(super) fn etcd(context: &mut CommandContext<'_>, words: &[String]) -> Result
     let node = identify::node(&mut machines, &flags)?;
     machines.give_host(node)?;
     let data_dir = identify::data_dir(&machines, node, &flags);
-    if let Some(other) = machines.ahead_of(node).filter(|_| flags.is_forced()) {
+    if flags.is_forced()
+        && let Some(other) = machines.ahead_of(node)
+    {
         let last = machines.commit_of(other);
         let term_at = |of| machines.frame(of)?.term_at(last);
         let lack = if term_at(node).is_some() && term_at(node) == term_at(other) {

@@ -174,10 +174,10 @@ pub(super) fn instead_of_editing(
     words: &[String],
 ) -> Option<String> {
     let is_configuration = |word: &&String| CONFIGURATIONS.iter().any(|file| word.contains(file));
-    let file = words
-        .iter()
-        .rfind(is_configuration)
-        .filter(|_| EDITORS.contains(&name))?;
+    if !EDITORS.contains(&name) {
+        return None;
+    }
+    let file = words.iter().rfind(is_configuration)?;
     let machines = Machines::of(context);
     let node = machines.here;
     let mut items = machines.data_items(node).into_iter();

@@ -102,7 +102,11 @@ pub(crate) fn start(
         }
         _ => Login::before(program, credentials),
     };
-    let input = context.input.filter(|_| !kv::reads_value(&command));
+    let input = if kv::reads_value(&command) {
+        None
+    } else {
+        context.input
+    };
     let stdin = Stdin::new(input.unwrap_or_default(), context.input_is_complete);
     let mut client = ClientState::new(options, stdin);
     client.printed = notes;

@@ -174,9 +174,11 @@ fn expect_entry(
 fn expect_output(context: &CommandContext<'_>, job: Option<u32>, text: &str) -> CommandOutput {
     expect_entry(context, job, |entry| {
         let is_printed = entry.output.iter().any(|line| line.text.contains(text));
-        is_printed
-            .then_some(())
-            .ok_or_else(|| format!("did not print `{text}'; it printed"))
+        if is_printed {
+            Ok(())
+        } else {
+            Err(format!("did not print `{text}'; it printed"))
+        }
     })
 }
 

@@ -136,11 +136,10 @@ fn described(entry: &LogEntry) -> String {
 fn contents(frame: &Frame) -> String {
     let mut text = String::new();
     for node in &frame.nodes {
-        let contents = node
-            .contents
-            .as_ref()
-            .filter(|_| node.role().is_some())
-            .map_or(node.state.name().to_owned(), Contents::summary);
+        let contents = match &node.contents {
+            Some(held) if node.role().is_some() => Contents::summary(held),
+            _ => node.state.name().to_owned(),
+        };
         let _ = writeln!(text, "{}  {contents}", node.node);
     }
     text

@@ -179,7 +179,7 @@ pub fn joining(frame: &Frame, node: NodeId) -> Vec<Action> {
     let is_partitioned = frame.links.iter().filter(|(.., link)| link.cut).count() > 2;
     let host = frame.leader().or(others().max_by_key(|other| other.commit));
     let mut actions = vec![Action::Join { node }];
-    if let Some(host) = host.filter(|_| is_partitioned) {
+    if is_partitioned && let Some(host) = host {
         for other in others().map(|other| other.node) {
             let is_cut =
                 frame.links.get(host.node, other).cut && frame.links.get(other, host.node).cut;

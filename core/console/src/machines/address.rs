@@ -188,10 +188,11 @@ impl Address {
                     .machine()
                     .replace(|digit: char| digit.is_ascii_digit(), ""),
             };
-            let around = it
-                .port
-                .around_default()
-                .filter(|_| it.port != Port::Client(CLIENT_PORT));
+            let around = if it.port != Port::Client(CLIENT_PORT) {
+                it.port.around_default()
+            } else {
+                None
+            };
             (host, around.map(|(before, _)| before.len()))
         };
         let (host, port) = series(self);

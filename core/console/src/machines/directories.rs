@@ -110,10 +110,11 @@ impl Machines<'_> {
         let committed = self
             .frame(node)
             .map_or(0, |frame| self.run.frame().known_commit(frame));
-        let member = self
-            .run
-            .member(node)
-            .filter(|_| self.has(Change::OwnMachine));
+        let member = if self.has(Change::OwnMachine) {
+            self.run.member(node)
+        } else {
+            None
+        };
         member.map_or(committed, |own| own.own_commit().min(committed))
     }
 
@@ -268,7 +269,9 @@ impl Machines<'_> {
         for node in NodeId::first(MAX_NODES) {
             for member in self.service_paths(node) {
                 let waiting = self.directory(node, &member).filter(|it| !it.lacks_log);
-                if let Some(directory) = waiting.filter(|_| !self.is_running(node)) {
+                if !self.is_running(node)
+                    && let Some(directory) = waiting
+                {
                     self.load(node, &member, &directory)?;
                 }
             }

@@ -40,7 +40,11 @@ pub(crate) fn note(text: impl AsRef<str>) -> OutputLine {
 
 impl<'a> Machines<'a> {
     pub(crate) fn of(context: &'a mut CommandContext<'_>) -> Self {
-        let host = context.host.as_deref().filter(|_| !context.is_in_container);
+        let host = if context.is_in_container {
+            None
+        } else {
+            context.host.as_deref()
+        };
         let mut machines = Self {
             is_chosen: context.is_prompt_chosen,
             new_host: None,

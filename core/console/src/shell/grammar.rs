@@ -97,9 +97,13 @@ fn counted_commands(all: Vec<Lexeme>, count: &mut usize) -> Result<Vec<Command>,
     count_one(count)?;
     while let Some(lexeme) = rest.next() {
         let before = lexemes.last().and_then(|it| it.token.operator);
-        let after = rest
-            .peek()
-            .and_then(|it| it.token.operator.filter(|_| it.token.adjacent));
+        let after = rest.peek().and_then(|it| {
+            if it.token.adjacent {
+                it.token.operator
+            } else {
+                None
+            }
+        });
         let (separator, next) = match (lexeme.token.operator, after) {
             (Some(';'), _) => (";", Runs::Always),
             (Some('&'), Some('&')) => ("&&", Runs::AfterSuccess),

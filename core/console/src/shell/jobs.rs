@@ -27,7 +27,11 @@ impl Process for WaitForJobs {
         if self.jobs.iter().any(is_running) {
             return None;
         }
-        let last = self.jobs.last().filter(|_| self.returns_status);
+        let last = if self.returns_status {
+            self.jobs.last()
+        } else {
+            None
+        };
         let status = last.and_then(|id| entries.get(*id)?.exit);
         Some(CommandOutput::silent(status.unwrap_or(0)))
     }

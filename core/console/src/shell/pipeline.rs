@@ -241,7 +241,10 @@ impl Process for Pipeline {
             exit = stage.exit;
         }
         printed.extend(lines(StdStream::Stdout, &pipe));
-        exit.filter(|_| has_ended).map(CommandOutput::silent)
+        if !has_ended {
+            return None;
+        }
+        exit.map(CommandOutput::silent)
     }
 
     fn child(&self) -> Option<&dyn Process> {

@@ -94,10 +94,10 @@ pub(super) fn split_prompt(system: SystemKind, line: &str) -> (Prompt, Cow<'_, s
 /// The host in a line's prompt, which is `oak` for `root@oak:~#`, `[ann@oak etcd]$` and `oak $`.
 pub(crate) fn prompt_host(system: SystemKind, line: &str) -> Option<String> {
     let (prompt, command) = split_prompt(system, line);
-    let shown = line
-        .strip_suffix(&*command)
-        .filter(|_| prompt.node.is_none())?
-        .trim();
+    if prompt.node.is_some() {
+        return None;
+    }
+    let shown = line.strip_suffix(&*command)?.trim();
     let is_in_name = |it: char| it.is_ascii_alphanumeric() || "-._".contains(it);
     let host = match shown.split_once('@') {
         Some((_, rest)) => rest.split(|it| !is_in_name(it)).next()?,
@@ -150,12 +150,11 @@ fn split_shell_prompt(system: SystemKind, line: &str) -> Option<(&str, &str)> {
             // Oh My Zsh shows the folder, the branch and its state after the arrow.
             let rests =
                 std::iter::successors(Some(text), |it| Some(it.split_once(' ')?.1.trim_start()));
-            text = rests
-                .skip(1)
-                .take(3)
-                .find(|it| is_program_line(system, it))
-                .filter(|_| after.starts_with("  "))
-                .unwrap_or(text);
+            if after.starts_with("  ")
+                && let Some(command) = rests.skip(1).take(3).find(|it| is_program_line(system, it))
+            {
+                text = command;
+            }
         }
         let words: Vec<&str> = before
             .split_whitespace()

@@ -91,9 +91,10 @@ fn without_windows_folder(system: SystemKind, line: &str) -> &str {
     let word = line.split_whitespace().next().unwrap_or_default();
     let is_program =
         program_name(system, word) != word && !word.contains(['#', '=', '"', '\'', '>', ';', '&']);
-    word.rfind('\\')
-        .filter(|_| is_program)
-        .map_or(line, |at| &line.trim_start()[at + 1..])
+    match word.rfind('\\') {
+        Some(at) if is_program => &line.trim_start()[at + 1..],
+        _ => line,
+    }
 }
 
 impl CommandReader {
@@ -174,7 +175,11 @@ impl CommandReader {
         let mut commands = Vec::new();
         let mut mistakes = 0;
         while let Some(open) = self.open.take() {
-            let end = open.command.text.find('\n').filter(|_| open.is_unclosed());
+            let end = if open.is_unclosed() {
+                open.command.text.find('\n')
+            } else {
+                None
+            };
             let mut command = open.command;
             let Some(end) = end else {
                 commands.push(command);

@@ -45,10 +45,11 @@ pub(crate) fn is_session_line(system: SystemKind, command: &str) -> bool {
         return false;
     }
     let is_request = is_request_name(system, name);
-    let words = info
-        .split_line
-        .and_then(|split| split(line).ok())
-        .filter(|_| is_request && !line.ends_with(" \""));
+    let words = if is_request && !line.ends_with(" \"") {
+        info.split_line.and_then(|split| split(line).ok())
+    } else {
+        None
+    };
     let is_shared = SHARED_NAMES.contains(&name) || line.starts_with("set -");
     let has_one_argument = words.as_ref().is_some_and(|all| all.len() < 3) && !line.contains(" <<");
     if is_request && (!is_shared || has_one_argument) {

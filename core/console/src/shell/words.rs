@@ -49,7 +49,9 @@ pub(crate) fn words_and_symbols(tokens: &[Token]) -> Result<Vec<String>, ShellEr
         }
         let next = tokens.peek().filter(|next| next.adjacent);
         let after = next.and_then(|next| next.text.strip_prefix('='));
-        if let Some(after) = after.filter(|_| operator != '|') {
+        if operator != '|'
+            && let Some(after) = after
+        {
             symbol.push('=');
             tokens.next();
             words.push(symbol);

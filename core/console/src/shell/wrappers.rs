@@ -160,7 +160,8 @@ fn in_container(
             "glassraft: without -i, exec does not pass on standard input",
         );
     }
-    let mut inner = context.with_input(context.input.filter(|_| exec.has_input));
+    let input = if exec.has_input { context.input } else { None };
+    let mut inner = context.with_input(input);
     inner.input_is_complete |= !exec.has_input;
     Ok(run(&mut inner, scope, &exec.command, start))
 }

@@ -14,13 +14,17 @@ impl Judge<'_> {
         // A snapshot in a save is as good as its last entry, which is committed.
         let covered = || {
             let index = own.log.covered;
-            let (term, _) = self.committed.get(&index).filter(|_| own.log.is_known)?;
+            if !own.log.is_known {
+                return None;
+            }
+            let (term, _) = self.committed.get(&index)?;
             Some(EntryId { term: *term, index })
         };
         let saved = own.log.last(&self.test.items).or_else(covered);
-        saved
-            .max(own.has.map(|(log, _)| log))
-            .filter(|_| self.scope.logs)
+        if !self.scope.logs {
+            return None;
+        }
+        saved.max(own.has.map(|(log, _)| log))
     }
 
     /// Whether the node may ever have stored this entry.
@@ -240,7 +244,10 @@ impl Judge<'_> {
             let may_be_compacted = previous.index
                 < own.told_commit.max(own.most_applied).max(own.log.covered)
                 && !(own.log.is_known && previous.index >= own.log.covered);
-            if let Some(log) = last.filter(|_| is_stored && !may_be_compacted) {
+            if is_stored
+                && !may_be_compacted
+                && let Some(log) = last
+            {
                 self.hold(node, log, term);
             }
         }
@@ -264,7 +271,7 @@ impl Judge<'_> {
             Some(Oddity::BeforeLog { count, .. }) => Some(EntryId { term, index: count }),
             _ => last,
         };
-        if let Some(log) = reached.filter(|_| is_possible) {
+        if is_possible && let Some(log) = reached {
             sent_back.any = sent_back.any.max(log.index);
             sent_back.own_term =
                 sent_back
@@ -316,7 +323,10 @@ impl Judge<'_> {
                 "Node {node} accepted an AppendEntries from node {from} whose previous entry is {previous}, although {reason}."
             );
             self.blame(node, Rule::ConsistencyCheck, Some(change), text);
-        } else if let Some(entry) = last.filter(|_| !handler.had_last && !is_outdated) {
+        } else if !handler.had_last
+            && !is_outdated
+            && let Some(entry) = last
+        {
             let differs = |index: &i64| {
                 log.term_at(*index, items)
                     .zip(self.entries().term_at(entry, *index))

@@ -46,21 +46,24 @@ impl Judge<'_> {
             (None, None) => "as its first entry".to_owned(),
         };
         // If no-op entries have no index for the tester, a snapshot's index in the log is higher than its last command's.
-        let shifted = self.nodes[node]
-            .snapshots
-            .range(index..)
-            .next()
-            .filter(|_| self.scope.skips_entries);
-        let missing = self
+        let shifted = if self.scope.skips_entries {
+            self.nodes[node].snapshots.range(index..).next()
+        } else {
+            None
+        };
+        let missing = if index > next {
+            self
             .overtaken(node, index)
             .or(shifted.map(|(_, call)| *call))
-            .filter(|_| index > next)
             .map(|call| {
                 format!(
                     ", without first applying the snapshot that was sent to it in trace line {}",
                     self.test.calls[call].line
                 )
-            });
+            })
+        } else {
+            None
+        };
         let text = format!(
             "Node {node} applied index {index} {before}{}.",
             missing.unwrap_or_default()

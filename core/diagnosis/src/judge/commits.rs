@@ -132,8 +132,10 @@ impl Judge<'_> {
         let sent = self.sent_term((term, node), index);
         let log = &self.nodes[node].log;
         let of_entry = sent.or_else(|| {
+            if !log.is_known {
+                return None;
+            }
             log.term_at(index, &self.test.items)
-                .filter(|_| log.is_known)
         });
         let arrived = self
             .leaderships
@@ -176,7 +178,7 @@ impl Judge<'_> {
             );
             self.blame(node, Rule::PersistLog, Some("acknowledge-unsynced"), text);
         }
-        if let Some(own_term) = of_entry.filter(|_| is_new) {
+        if is_new && let Some(own_term) = of_entry {
             self.claim = Some(Claim {
                 entry: EntryId {
                     term: own_term,
@@ -284,7 +286,10 @@ impl Judge<'_> {
             // The node may have won without having sent anything yet.
             None => index > self.committable && self.voters(node, *term).len() >= self.majority(),
         });
-        if let Some(term) = leads.filter(|_| !self.scope.skips_entries && index > own.told_commit) {
+        if !self.scope.skips_entries
+            && index > own.told_commit
+            && let Some(term) = leads
+        {
             self.claim_commit(node, term, index, "applied index");
         } else if index > self.committable.max(own.told_commit) {
             let text = format!(

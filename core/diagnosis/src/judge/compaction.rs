@@ -62,9 +62,10 @@ impl Judge<'_> {
             return;
         };
         let new = [&old[..change.keep], &change.add].concat();
-        let Some(compaction) =
-            Compaction::of(old, &new).filter(|_| self.scope.logs && own.has_saved_in_this_life)
-        else {
+        if !self.scope.logs || !own.has_saved_in_this_life {
+            return;
+        }
+        let Some(compaction) = Compaction::of(old, &new) else {
             return;
         };
         let (lost, text) = if let Some((end, next)) = compaction.gap(&self.test.items) {
@@ -75,9 +76,8 @@ impl Judge<'_> {
                     end + 1
                 ),
             )
-        } else if let Some(applied) = own
-            .applied
-            .filter(|_| self.removes_unapplied(node, &compaction))
+        } else if let Some(applied) = own.applied
+            && self.removes_unapplied(node, &compaction)
         {
             (
                 applied + 1,

@@ -25,7 +25,10 @@ impl Judge<'_> {
 
     /// The log that a RequestVote describes, with the paper's indexes.
     fn described(&self, last: Option<EntryId>) -> Option<EntryId> {
-        let stated = last.filter(|_| self.scope.logs && self.scope.votes)?;
+        if !self.scope.logs || !self.scope.votes {
+            return None;
+        }
+        let stated = last?;
         let habits = &self.test.habits;
         let is_empty = stated.index == habits.empty_log_index && stated.term < habits.first_term;
         let index = if is_empty {

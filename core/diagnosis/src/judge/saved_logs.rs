@@ -31,7 +31,11 @@ impl Judge<'_> {
         let change = layout
             .log
             .and_then(|place| self.test.saves[number].change(place, &mut log.items));
-        let first = layout.first_indexes[number].filter(|_| self.scope.logs);
+        let first = if self.scope.logs {
+            layout.first_indexes[number]
+        } else {
+            None
+        };
         log.is_known = first.is_some();
         let Some((start, (keep, dropped))) = first.zip(change) else {
             return;
@@ -120,7 +124,10 @@ impl Judge<'_> {
     fn misplaced(&self, node: usize, index: Index) -> Option<EntryId> {
         let own = &self.nodes[node];
         let items = &self.test.items;
-        let item = own.log.item(index, items).filter(|_| !own.is_obscure)?;
+        if own.is_obscure {
+            return None;
+        }
+        let item = own.log.item(index, items)?;
         let entry = EntryId {
             term: item.term?,
             index,
@@ -268,12 +275,16 @@ impl Judge<'_> {
         let requests = self.requests(doubt);
         let covered = own.log.covered;
         // Some labs install a snapshot only after the handler has ended.
-        let installed = own
-            .snapshots
-            .get(&covered)
-            .filter(|_| covered != doubt.covered_before)
-            .map(|call| &self.test.calls[*call]);
-        if let Some(of) = installed.filter(|_| covered < doubt.covered_before) {
+        let installed = if covered != doubt.covered_before {
+            own.snapshots
+                .get(&covered)
+                .map(|call| &self.test.calls[*call])
+        } else {
+            None
+        };
+        if covered < doubt.covered_before
+            && let Some(of) = installed
+        {
             let text = format!(
                 "Node {node} installed node {}'s snapshot through index {covered}, although its own already reached index {}.",
                 of.from, doubt.covered_before

@@ -60,10 +60,11 @@ impl Judge<'_> {
         let node = of.to;
         let from = of.from;
         let name = of.request.name();
-        let accepted = of
-            .request
-            .term()
-            .filter(|_| reply.is_accepted == Some(true));
+        let accepted = if reply.is_accepted == Some(true) {
+            of.request.term()
+        } else {
+            None
+        };
         if let Some(term) = accepted
             && let Some(before) = handler.term_before.filter(|before| before.term > term)
         {

@@ -141,7 +141,9 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     if count == 1 || !run.test.habits.other_rpcs.is_empty() {
         return;
     }
-    if let Some(first) = run.events.first().filter(|_| run.test.calls.is_empty()) {
+    if run.test.calls.is_empty()
+        && let Some(first) = run.events.first()
+    {
         let strength = if run.since(first) >= STUCK_US {
             Strong
         } else {

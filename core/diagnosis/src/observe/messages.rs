@@ -170,8 +170,8 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             longest = Some((idle, call.to));
         }
         let repeated = (last.min(link.acknowledged) - previous).max(0);
-        new = new + (last - link.sent.max(previous)).max(0);
-        again = again + repeated;
+        new += (last - link.sent.max(previous)).max(0);
+        again += repeated;
         link.sent = link.sent.max(last);
         if repeated > 0 {
             resent.get_or_insert((event, call.to, previous + 1));
@@ -207,8 +207,9 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             );
         }
     }
-    if let Some((first, to, index)) =
-        resent.filter(|_| again >= 10 && again > if may_count { new / 2 } else { new * 10 })
+    if let Some((first, to, index)) = resent
+        && again >= 10
+        && again > if may_count { new / 2 } else { new * 10 }
     {
         let text = format!(
             "In trace line {}, node {} sent entry {index} to node {to} again, although it had received the acknowledgement. \

@@ -146,6 +146,16 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     for (position, link) in links.iter().enumerate() {
         report_link(run, link, position % nodes, notes);
     }
+    report_slow_repairs(run, slowest, &behind, notes);
+}
+
+/// Reports each follower whose slowest repair has backed up entry by entry. `behind` has the rejections since it last accepted a request.
+fn report_slow_repairs(
+    run: &Run<'_>,
+    slowest: Vec<Option<Descent>>,
+    behind: &[Option<Streak>],
+    notes: &mut Notes,
+) {
     for (follower, descent) in slowest.into_iter().enumerate() {
         let is_slow =
             |of: &Descent| of.single_steps >= MANY_STEPS / 2 && of.steps.length_us() >= SECOND / 2;

@@ -164,9 +164,10 @@ fn shutdown_of(test: &Test) -> usize {
             _ => {}
         }
     }
-    first
-        .filter(|_| !is_up.contains(&true))
-        .unwrap_or(test.events.len())
+    match first {
+        Some(place) if !is_up.contains(&true) => place,
+        _ => test.events.len(),
+    }
 }
 
 pub(super) fn between(earlier: &Event, later: &Event) -> u64 {

@@ -102,7 +102,9 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
             of.count
         )
     };
-    if let Some((first, leader, us)) = hasty.first.filter(|_| is_notable(&hasty)) {
+    if let Some((first, leader, us)) = hasty.first
+        && is_notable(&hasty)
+    {
         let text = format!(
             "In trace line {}, node {} started an election {} after the latest of a steady series of requests from its leader, node {leader}. {}",
             first.line,
@@ -112,7 +114,9 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
         );
         notes.add(strength(&hasty), &first, causes::TIMER_NOT_RESET, text);
     }
-    if let Some((first, leader, us)) = neglected.first.filter(|_| is_notable(&neglected)) {
+    if let Some((first, leader, us)) = neglected.first
+        && is_notable(&neglected)
+    {
         let text = format!(
             "In trace line {}, node {} started an election after its leader, node {leader}, had sent it nothing for {}. {}",
             first.line,

@@ -339,7 +339,11 @@ impl Messages {
             .get(Field::Success)
             .or(fields.get(Field::VoteGranted));
         let is_accepted = result.and_then(|of| {
-            let plain = of.get().parse::<bool>().ok().filter(|_| !fields.is_error);
+            let plain = if fields.is_error {
+                None
+            } else {
+                of.get().parse::<bool>().ok()
+            };
             // Beside an error code, an unrecognised flag may be the real result.
             let is_rival = |(name, other): &(String, &RawValue)| {
                 other.get().parse::<bool>().is_ok() && !is_ignored(&simplified(name))

@@ -26,7 +26,7 @@ impl Numbering {
         let is_dummy = first.term.is_some_and(|term| term < habits.first_term);
         let index = previous.index + 1 + Index::from(is_dummy);
         if let Some(told) = given {
-            habits.odd_first_index = given.filter(|_| told != 1);
+            habits.odd_first_index = if told != 1 { given } else { None };
             return told == 1 && index < 1;
         }
         let follows_nothing = previous.term < habits.first_term;

@@ -145,11 +145,11 @@ impl Sent {
             let has_same_start = self.items[part.start]
                 .1
                 .is_some_and(|placed| placed.before == before);
-            let done = part
-                .clone()
-                .rev()
-                .find(is_placed)
-                .filter(|_| has_same_start);
+            let done = if has_same_start {
+                part.clone().rev().find(is_placed)
+            } else {
+                None
+            };
             if let Some(at) = done {
                 index += (at - part.start) as Index + 1;
                 before = items.all[self.items[at].0 as usize].term;
@@ -167,7 +167,7 @@ impl Sent {
                         id,
                         Known {
                             command: item.command,
-                            before: before.filter(|_| index > 1),
+                            before: if index > 1 { before } else { None },
                         },
                         line,
                     )

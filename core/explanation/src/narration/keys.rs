@@ -72,7 +72,7 @@ pub fn recent_keys(frame: &Frame, max: usize) -> Vec<Bytes> {
         .nodes
         .iter()
         .max_by_key(|node| last_term_and_index(node));
-    if let Some(node) = newest.filter(|_| !is_busy) {
+    if !is_busy && let Some(node) = newest {
         for entry in node.newest_entries() {
             if keys.len() >= max {
                 return keys;

@@ -162,10 +162,11 @@ impl Narrator {
         known.or_else(|| {
             // The paper's Raft also answers the requests of older terms, for which this would be the wrong reason.
             let voter = before.node(vote.from).filter(|it| !it.has_paper_raft())?;
-            let voted = voter
-                .vote
-                .filter(|other| *other != vote.to)
-                .filter(|_| voter.term == u64::from(vote.term));
+            let voted = if voter.term == u64::from(vote.term) {
+                voter.vote.filter(|other| *other != vote.to)
+            } else {
+                None
+            };
             voted.map(Refusal::Voted)
         })
     }
@@ -201,7 +202,11 @@ impl Narrator {
                 if let Some(Sentence::SteppedDown { was_followed, .. }) = &mut sentence {
                     *was_followed &= term != self.handed_over;
                 }
-                sentence.filter(|_| !is_first_start(before) && !is_configured(was, term))
+                if !is_first_start(before) && !is_configured(was, term) {
+                    sentence
+                } else {
+                    None
+                }
             }
             Fact::Voted { term, candidate } => narrate_vote(node, candidate, term, after),
             Fact::Appended { entries, .. } => narrate_append(entries.first()?, was, is, after.at),

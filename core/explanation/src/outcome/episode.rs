@@ -157,8 +157,8 @@ impl Episode {
         self.failures.observe(node, fact, frame);
         match *fact {
             Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
-                self.terms = self.terms + 1;
-                self.elections = self.elections + 1;
+                self.terms += 1;
+                self.elections += 1;
                 self.term = term;
                 self.before_candidacy = frame.events - 1;
             }
@@ -177,11 +177,10 @@ impl Episode {
             Fact::Appended { replaces: true, .. } => self.has_truncated = true,
             Fact::Installed(_) => {
                 self.has_truncated = true;
-                self.restored.extend(
-                    arrival(trace, EventId(frame.events - 1))
-                        .filter(|_| is_raft)
-                        .map(|_| node),
-                );
+                if is_raft {
+                    self.restored
+                        .extend(arrival(trace, EventId(frame.events - 1)).map(|_| node));
+                }
             }
             _ => {}
         }
@@ -234,11 +233,9 @@ impl Episode {
         }
         if has_new_leader && sides.is_empty() && new_members.is_none() && !is_healed {
             findings.extend(self.detail_of_failover(frame));
-            findings.extend(
-                leadership
-                    .survivors(leader)
-                    .filter(|_| !requests.is_unsound),
-            );
+            if !requests.is_unsound {
+                findings.extend(leadership.survivors(leader));
+            }
         }
 
         // Which nodes are with the leader.
@@ -435,10 +432,13 @@ impl Episode {
         (leadership.system == SystemKind::ZooKeeper
             || leader.term_at(leader.commit) == Some(leader.term))
         .then(|| {
-            let survivors = leadership
-                .survivors(leader)
-                .filter(|_| is_sound)
-                .map(|_| Finding::Survived(Vec::new()));
+            let survivors = if is_sound {
+                leadership
+                    .survivors(leader)
+                    .map(|_| Finding::Survived(Vec::new()))
+            } else {
+                None
+            };
             [leadership.takeover(leader.node)]
                 .into_iter()
                 .chain(survivors)

@@ -33,7 +33,7 @@ impl FailedElections {
             Fact::Voted { term, .. } | Fact::VotedForItself { term }
                 if term > self.last_split_term && split_vote(frame, term).is_some() =>
             {
-                self.split_terms = self.split_terms + 1;
+                self.split_terms += 1;
                 self.last_split_term = term;
             }
             _ => {}

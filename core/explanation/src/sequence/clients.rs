@@ -59,7 +59,7 @@ impl Clients {
                 );
                 let hears = Remark::Hears(answer(result));
                 let party = self.requests.remove(id)?;
-                (party, responder.filter(|_| !gives_up), hears)
+                (party, if gives_up { None } else { responder }, hears)
             }
             // Kubernetes watches everything all the time.
             EventKind::Stream { event: of, .. } if !frame.has_kubernetes() => {
@@ -76,7 +76,7 @@ impl Clients {
                 };
                 // The workload of a system with its own clients chooses servers without reporting them.
                 let is_known = party == Party::User || system == SystemKind::Maelstrom;
-                (party, peer.filter(|_| is_known), remark)
+                (party, if is_known { peer } else { None }, remark)
             }
             _ => return None,
         };

@@ -321,7 +321,9 @@ impl Recorder {
             return;
         }
         self.end_arrow(step, event, sent, NO_ROOM, false);
-        if let Some(payload) = message.payload.filter(|_| message.is_late) {
+        if message.is_late
+            && let Some(payload) = message.payload
+        {
             self.note(step, event, Party::Node(to), Remark::ArrivesLate(payload));
         }
     }

@@ -38,7 +38,10 @@ pub(super) fn step_end(trace: &Trace, id: EventId) -> Option<(EventId, &Event)> 
 pub fn arrival(trace: &Trace, id: EventId) -> Option<RaftMessage> {
     let trigger = trace.get(trace.trigger(id))?;
     let has_arrived = matches!(trigger.kind, EventKind::Delivered { .. });
-    trigger.message().filter(|_| has_arrived)
+    if !has_arrived {
+        return None;
+    }
+    trigger.message()
 }
 
 pub(super) fn action(event: &Event) -> Option<&Action> {
@@ -68,9 +71,11 @@ pub(super) fn effects(trace: &Trace, id: EventId) -> impl Iterator<Item = &Event
 /// The messages among these [`effects`], whether they leave at once or wait for the disk.
 pub(crate) fn produced(trace: &Trace, id: EventId) -> impl Iterator<Item = Packet> {
     effects(trace, id).flat_map(|event| {
-        let sent = event
-            .message()
-            .filter(|_| matches!(event.kind, EventKind::Sent { .. }));
+        let sent = if matches!(event.kind, EventKind::Sent { .. }) {
+            event.message()
+        } else {
+            None
+        };
         sent.into_iter()
             .chain(event.waiting_messages())
             .map(|message| message.packet)

@@ -59,10 +59,10 @@ impl Change<'_> {
 
     /// The write that a primary of Redis executes and acknowledges.
     fn execution(&self) -> Option<Highlight> {
-        let entry = self
-            .is
-            .entry(self.was.last_index() + 1)
-            .filter(|_| self.leads() && self.responds())?;
+        let entry = self.is.entry(self.was.last_index() + 1)?;
+        if !self.leads() || !self.responds() {
+            return None;
+        }
         let answers_ok = self.events.iter().any(|(_, event)| match &event.kind {
             EventKind::Program {
                 event: ProgramEvent::Printed(output),

@@ -91,7 +91,9 @@ impl Change<'_> {
     }
 
     fn reunion(&self) -> Option<Highlight> {
-        matches!(self.facts[0], Fact::Acted(Action::Partition { .. })).then_some(())?;
+        if !matches!(self.facts[0], Fact::Acted(Action::Partition { .. })) {
+            return None;
+        }
         let nodes = with_quorum(self.after);
         (nodes.len() > 1 && with_quorum(self.before).is_empty())
             .then_some(Highlight::Reunited(nodes))
@@ -283,7 +285,7 @@ impl Change<'_> {
                 .chain(resignation),
         );
         told.extend(found.as_ref().and(self.immediate_read_in_consul()));
-        told.extend(found.or_else(|| self.response().filter(|_| !responds)));
+        told.extend(found.or_else(|| if responds { None } else { self.response() }));
         told.extend(narrated!(self, Sentence::CaughtUp { .. }));
         told.extend(narrated!(self, Sentence::CompactedLog { .. }));
         told.extend(narrated!(self, Sentence::Halted { .. }));
@@ -344,9 +346,10 @@ impl Change<'_> {
             .take(2)
             .find(|(_, event)| matches!(event.kind, EventKind::Lost { .. }))
             .map(|(id, event)| Highlight::Narrated(describe(event), *id));
-        let asked = self
-            .request()
-            .or(narrated!(
+        let asked = if is_appended {
+            None
+        } else {
+            self.request().or(narrated!(
                 self,
                 Sentence::Requested { .. }
                     | Sentence::Program {
@@ -354,29 +357,38 @@ impl Change<'_> {
                         ..
                     }
             ))
-            .filter(|_| !is_appended);
+        };
         let forwarded = produced(self.trace, self.events[0].0)
             .find(|packet| packet.kind == MessageKind::Proposal);
         let is_answered = self.response().is_some();
-        let fate = asked
-            .as_ref()
-            .filter(|_| {
-                self.facts
-                    .iter()
-                    .any(|fact| matches!(fact, Fact::Asked { .. }))
-                    || self.trace.system_kind() != SystemKind::Consul
-            })
-            .and_then(|_| match forwarded {
+        let fate = if self
+            .facts
+            .iter()
+            .any(|fact| matches!(fact, Fact::Asked { .. }))
+            || self.trace.system_kind() != SystemKind::Consul
+        {
+            asked.as_ref().and_then(|_| match forwarded {
                 Some(proposal) => Some(Highlight::Forwarded(proposal.to)),
                 None if self.found().is_some() => Some(Highlight::Read(ReadStep::Local)),
                 None => (matches!(self.is.state, NodeState::Up(_))
                     && self.is.leader.is_none()
                     && !is_answered)
                     .then_some(Highlight::NoLeader),
-            });
+            })
+        } else {
+            None
+        };
         // A read that is answered at once has no need for a sentence about its request.
-        let request = asked.filter(|_| fate != Some(Highlight::Read(ReadStep::Local)));
-        let affected = self.affected().filter(|_| acted.is_some());
+        let request = if fate != Some(Highlight::Read(ReadStep::Local)) {
+            asked
+        } else {
+            None
+        };
+        let affected = if acted.is_some() {
+            self.affected()
+        } else {
+            None
+        };
         [acted.or(lost), affected, request, fate]
             .into_iter()
             .flatten()
@@ -429,7 +441,9 @@ impl Change<'_> {
     fn configuration(&self) -> Option<Highlight> {
         let old = &self.was.configuration;
         let new = &self.is.configuration;
-        (old != new && self.is.role().is_some()).then_some(())?;
+        if old == new || self.is.role().is_none() {
+            return None;
+        }
         let only_in = |some: &[NodeId], others: &[NodeId]| {
             Vec::from_iter(some.iter().copied().filter(|node| !others.contains(node)))
         };

@@ -59,11 +59,12 @@ impl ReadStep {
             SystemKind::Raft => before.changed_rules().is_empty(),
             _ => false,
         };
-        let Some(node) = event
-            .begins_raft_step()
-            .filter(|_| is_possible)
-            .and_then(|id| before.node(id))
-        else {
+        let stepping = if is_possible {
+            event.begins_raft_step()
+        } else {
+            None
+        };
+        let Some(node) = stepping.and_then(|id| before.node(id)) else {
             return Vec::new();
         };
         let input = Input {

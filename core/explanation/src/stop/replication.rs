@@ -28,9 +28,11 @@ impl Change<'_> {
             .or_else(|| self.storing())
             .or_else(|| self.repair());
         let plain = || {
-            narrated!(self, Sentence::Committed { .. })
-                .filter(|_| self.was.role() == Some(Role::Leader) || self.leads())
-                .or_else(|| narrated!(self, Sentence::Persisted { .. }))
+            let is_leader = self.was.role() == Some(Role::Leader) || self.leads();
+            match narrated!(self, Sentence::Committed { .. }) {
+                Some(commit) if is_leader => Some(commit),
+                _ => narrated!(self, Sentence::Persisted { .. }),
+            }
         };
         let installed = narrated!(self, Sentence::RestoredSnapshot { .. });
         let truncated = narrated!(self, Sentence::TruncatedLog { .. });
@@ -90,10 +92,11 @@ impl Change<'_> {
                     .collect()
             }
             None => {
-                let new = self
-                    .is
-                    .entry(self.was.last_index() + 1)
-                    .filter(|_| self.leads());
+                let new = if self.leads() {
+                    self.is.entry(self.was.last_index() + 1)
+                } else {
+                    None
+                };
                 Vec::from_iter(
                     new.filter(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)))
                         .map(|_| Highlight::Placeholder),
@@ -135,10 +138,10 @@ impl Change<'_> {
         let last = self
             .newest()
             .filter(|entry| Subject::of_entry(entry).value().is_some());
-        let Some(command) = last
-            .and_then(LogEntry::as_command)
-            .filter(|_| self.is.has_paper_raft())
-        else {
+        if !self.is.has_paper_raft() {
+            return false;
+        }
+        let Some(command) = last.and_then(LogEntry::as_command) else {
             return false;
         };
         let is_typed = |event: &Event| match &event.kind {
@@ -190,7 +193,9 @@ impl Change<'_> {
 
     fn storing(&self) -> Option<Highlight> {
         let index = self.is.synced;
-        (index > self.was.synced).then_some(())?;
+        if index <= self.was.synced {
+            return None;
+        }
         let reply = self.sent().find(|packet| {
             packet.kind == MessageKind::AppendResponse
                 && !packet.reject

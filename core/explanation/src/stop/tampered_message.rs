@@ -44,10 +44,10 @@ impl Tampered {
             return None;
         };
         // The other systems have connections, which hold up messages by themselves.
-        let flight = before
-            .in_flight
-            .get(sent)
-            .filter(|_| matches!(trace.system_kind(), SystemKind::Etcd | SystemKind::Raft))?;
+        if !matches!(trace.system_kind(), SystemKind::Etcd | SystemKind::Raft) {
+            return None;
+        }
+        let flight = before.in_flight.get(sent)?;
         let is_by_user = || {
             matches!(
                 trace

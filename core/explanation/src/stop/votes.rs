@@ -22,7 +22,11 @@ impl Change<'_> {
         let answer = self.answer_to_candidate().or_else(|| self.sent_vote());
         // A vote names its term.
         let is_term_named = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
-        let term = self.new_term_or_leader().filter(|_| !is_term_named);
+        let term = if is_term_named {
+            None
+        } else {
+            self.new_term_or_leader()
+        };
         [
             role,
             self.leadership_transfer(),
@@ -69,9 +73,10 @@ impl Change<'_> {
                         .map_or(Highlight::Decision, Highlight::Follows),
                 )
             }
-            other => narrated!(self, Sentence::LostQuorum { .. })
-                .filter(|_| self.is.term == self.was.term)
-                .or(Some(other)),
+            other if self.is.term == self.was.term => {
+                narrated!(self, Sentence::LostQuorum { .. }).or(Some(other))
+            }
+            other => Some(other),
         }
     }
 
@@ -79,11 +84,12 @@ impl Change<'_> {
     fn answer_to_candidate(&self) -> Option<Highlight> {
         narrated!(self, Sentence::Voted { .. }).or_else(|| {
             let (id, request) = self.arrival()?;
-            matches!(
+            if !matches!(
                 request.kind,
                 MessageKind::VoteRequest | MessageKind::PreVoteRequest
-            )
-            .then_some(())?;
+            ) {
+                return None;
+            }
             let is_ignored = request.kind == MessageKind::VoteRequest
                 && u64::from(request.term) > self.is.term
                 && answer_to(self.trace, id, &request).is_none();
@@ -142,7 +148,9 @@ impl Change<'_> {
     fn new_term_or_leader(&self) -> Option<Highlight> {
         let was = self.was;
         let is = self.is;
-        (was.role().is_some() && is.role() == Some(Role::Follower)).then_some(())?;
+        if was.role().is_none() || is.role() != Some(Role::Follower) {
+            return None;
+        }
         let has_new_term_or_role = (was.term, was.role()) != (is.term, is.role());
         match is.leader {
             Some(leader) => {
@@ -169,13 +177,17 @@ impl Change<'_> {
             .after
             .leader()
             .filter(|leader| leader.term >= is.term && leader.configuration == *configuration);
-        if let Some(leader) = winner.filter(|_| is.role() == Some(Role::Candidate)) {
+        if is.role() == Some(Role::Candidate)
+            && let Some(leader) = winner
+        {
             return Some(Highlight::TooLate(leader.node, leader.term));
         }
-        split_vote(self.after, is.term)
-            .filter(|_| split_vote(self.before, is.term).is_none())
-            .map(Highlight::SplitVote)
-            .or_else(|| self.only_rival())
+        match split_vote(self.after, is.term) {
+            Some(ballots) if split_vote(self.before, is.term).is_none() => {
+                Some(Highlight::SplitVote(ballots))
+            }
+            _ => self.only_rival(),
+        }
     }
 
     /// The other candidate of the node's term, if the node is a candidate and reaches exactly one.
@@ -187,9 +199,10 @@ impl Change<'_> {
                 && stands(node)
                 && reaches(self.after, self.is.node, node.node)
         });
-        let only = others
-            .next()
-            .filter(|_| stands(self.is) && others.next().is_none())?;
+        let only = others.next()?;
+        if !stands(self.is) || others.next().is_some() {
+            return None;
+        }
         Some(Highlight::Rival(only.node))
     }
 
@@ -219,11 +232,9 @@ pub fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
     let can_win = |candidate: &NodeFrame| {
         let votes = frame.votes(candidate.node);
         has_majority(&candidate.configuration, |id| {
-            let may_vote = frame.node(id).is_some_and(|voter| {
-                match voter.vote.filter(|_| voter.term == term) {
-                    Some(vote) => vote == candidate.node,
-                    None => reaches(frame, candidate.node, id),
-                }
+            let may_vote = frame.node(id).is_some_and(|voter| match voter.vote {
+                Some(vote) if voter.term == term => vote == candidate.node,
+                _ => reaches(frame, candidate.node, id),
             });
             may_vote || votes.arrived.contains(&id) || votes.under_way.contains(&id)
         })

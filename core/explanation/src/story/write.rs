@@ -308,7 +308,9 @@ impl Write {
         let (entry, _) = self.appended.as_ref()?;
         let decides = self.is_open() && self.system != SystemKind::Redis;
         if is.commit < entry.index() || !self.holders.contains(&is.node) {
-            decides.then_some(())?;
+            if !decides {
+                return None;
+            }
             self.is_superseded = rules_out(is, entry)
                 || self.system == SystemKind::ZooKeeper && is_left_behind(is, entry);
             return self.is_superseded.then_some(StoryEvent::Superseded);
@@ -348,7 +350,8 @@ fn topic(subject: Subject, is_change: bool, node: NodeId, frame: &Frame) -> Opti
     }
     let mut command = None;
     if let Subject::Object(object) = &subject {
-        let previous = frame.node(node)?.held(key).filter(|_| object.revision > 0);
+        let held = frame.node(node)?.held(key);
+        let previous = if object.revision > 0 { held } else { None };
         if kubernetes::is_by_controller(&object.value, previous.as_deref()) {
             return None;
         }

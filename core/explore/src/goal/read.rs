@@ -48,7 +48,10 @@ pub(super) fn clause(typed: &[String]) -> Option<Vec<(bool, Condition)>> {
         .filter(|word| !is_filler(word))
         .collect();
     if let [name, "leads", "term", term] | [name, "leader", "of" | "in", "term", term] = words[..] {
-        let node = NodeId::parse(name).filter(|_| is_wanted)?;
+        if !is_wanted {
+            return None;
+        }
+        let node = NodeId::parse(name)?;
         let in_term = Condition::Number(Field::Term, comparison("=", term)?, Place::Node(node));
         return Some(vec![
             (true, Condition::Role(node, Role::Leader)),

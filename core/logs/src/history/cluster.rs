@@ -74,9 +74,11 @@ impl Cluster {
         HistoryStep::Configure {
             leader: node(leader),
             configuration: new.clone(),
-            single: difference(&old.voters, &new.voters)
-                .pop()
-                .filter(|_| !is_joint(new)),
+            single: if is_joint(new) {
+                None
+            } else {
+                difference(&old.voters, &new.voters).pop()
+            },
         }
     }
 
@@ -132,8 +134,12 @@ impl Cluster {
                 // The election must be over, because the reply is not counted.
                 let is_over = self.up(to)?.term > term
                     || self.nodes.iter().any(|own| own.leads && own.term == term);
-                (is_over && self.requests.contains(&(from, term, last))).then_some(())?;
-                is_member(self.configuration(from.index()), to.index()).then_some(())?;
+                if !is_over || !self.requests.contains(&(from, term, last)) {
+                    return None;
+                }
+                if !is_member(self.configuration(from.index()), to.index()) {
+                    return None;
+                }
                 self.grants(to, from, term, last);
                 self.observe(from, self.nodes[to.index()].term);
             }
@@ -167,7 +173,9 @@ impl Cluster {
                 self.membership
                     .changes
                     .insert(rank(&log), configuration.clone());
-                (commit >= self.membership.precondition(&log)).then_some(())?;
+                if commit < self.membership.precondition(&log) {
+                    return None;
+                }
                 self.advance_commit(leader.index());
             }
             HistoryStep::BackUp { leader, to, count } => {

@@ -549,7 +549,11 @@ impl<'a> Planner<'a> {
         let tree = self.tree;
         let own = plan.parts[row];
         let ways = members(plan.parts[candidate].start.logs).map(|log| {
-            let reign = plan.reign.filter(|_| own.learning != Learning::Unreached);
+            let reign = if own.learning != Learning::Unreached {
+                plan.reign
+            } else {
+                None
+            };
             let after_a_cut = reign.and_then(|Reign { tip, .. }| {
                 let longest = (own.end.logs & tree.prefixes[tip]).checked_ilog2()? as usize;
                 Some(tree.sources(tree.prefixes[longest] & up_to(log), tip))

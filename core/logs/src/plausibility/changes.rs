@@ -94,7 +94,10 @@ pub(super) fn haste(
             || sources.any(|end| {
                 rank(end) < entry && obstacle(state, rules, leaders, end, entry).is_none()
             });
-        obstacle(state, rules, leaders, prefix, entry).filter(|_| !may_be_committed)?
+        if may_be_committed {
+            return None;
+        }
+        obstacle(state, rules, leaders, prefix, entry)?
     };
     Some(wording!(
         "But the leader had to commit entry {index} first. {obstacle}",

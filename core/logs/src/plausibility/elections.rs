@@ -37,23 +37,22 @@ pub(super) fn check(state: &State<'_>, rules: Rules) -> Result<Leaders, Violatio
         later_leaders: vec![0; state.size()],
     };
     // Nothing is certain about the terms that a snapshot hides.
-    for number in (state.table.guess.until.0.max(1)..=state.highest)
-        .rev()
-        .filter(|_| state.is_dated)
-    {
-        term.number = number;
-        term.tip = state.tip(number);
-        let leaders = term.leaders()?;
-        (0..state.size()).try_for_each(|row| term.check_vote(row, &leaders))?;
-        term.settled = (0..state.size())
-            .map(|row| term.at_start(row, &leaders))
-            .collect();
-        for (row, count) in term.later_leaders.iter_mut().enumerate() {
-            *count += usize::from(
-                state.has_reached(row, number) && leaders.iter().any(|&leader| leader != row),
-            );
+    if state.is_dated {
+        for number in (state.table.guess.until.0.max(1)..=state.highest).rev() {
+            term.number = number;
+            term.tip = state.tip(number);
+            let leaders = term.leaders()?;
+            (0..state.size()).try_for_each(|row| term.check_vote(row, &leaders))?;
+            term.settled = (0..state.size())
+                .map(|row| term.at_start(row, &leaders))
+                .collect();
+            for (row, count) in term.later_leaders.iter_mut().enumerate() {
+                *count += usize::from(
+                    state.has_reached(row, number) && leaders.iter().any(|&leader| leader != row),
+                );
+            }
+            all.insert(number, leaders);
         }
-        all.insert(number, leaders);
     }
     Ok(all)
 }
@@ -216,10 +215,11 @@ impl<'a> Term<'a> {
     /// Whether a node's log was more up-to-date throughout the term than that with which a candidate stood.
     fn is_ahead(&self, row: usize, candidate: usize, leaders: &[usize]) -> bool {
         let under = |leader: &[usize]| {
-            let led = self
-                .tip
-                .filter(|_| leader == [candidate])
-                .map(|tip| before(tip, self.number));
+            let led = if leader == [candidate] {
+                self.tip.map(|tip| before(tip, self.number))
+            } else {
+                None
+            };
             let logs = self
                 .at_start(row, leader)
                 .zip(led.or(self.at_start(candidate, leader)));

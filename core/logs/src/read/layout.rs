@@ -383,9 +383,11 @@ pub(super) fn take_numbers_before_lists(rows: &mut [Clause]) {
             _ => return,
         }
     }
-    for row in rows.iter_mut().filter(|_| seen.len() > 1) {
-        row.names.push(row.body.remove(0));
-        row.has_colon = true;
+    if seen.len() > 1 {
+        for row in rows.iter_mut() {
+            row.names.push(row.body.remove(0));
+            row.has_colon = true;
+        }
     }
 }
 

@@ -161,10 +161,11 @@ pub(super) fn rows_in(line: &[Token]) -> Vec<Vec<Token>> {
     };
     let ends = (2..line.len()).filter(has_key).filter_map(|at| {
         let end = list_end(line, at)?;
-        let rest_of_node = line[end..]
-            .iter()
-            .position(|token| token.is_sign(")"))
-            .filter(|_| is_value_of(line, at, LOG));
+        let rest_of_node = if is_value_of(line, at, LOG) {
+            line[end..].iter().position(|token| token.is_sign(")"))
+        } else {
+            None
+        };
         Some(end + rest_of_node.map_or(0, |length| length + 1))
     });
     let mut cuts = Vec::from_iter([0].into_iter().chain(ends));
@@ -238,8 +239,11 @@ fn without_prefix(line: &[Token]) -> Option<(Vec<Token>, [Range<usize>; 2])> {
     let named = label(&line[..start]);
     if line[start - 1].is_sign("[") && line[start].is_sign("[") {
         // The line has the logs of all nodes.
-        return Some((line[start - 1..].to_vec(), [0..0, start - 1..line.len()]))
-            .filter(|_| named.is_none());
+        return if named.is_none() {
+            Some((line[start - 1..].to_vec(), [0..0, start - 1..line.len()]))
+        } else {
+            None
+        };
     }
     // A line without a label needs a time to count as printed.
     let has_time = line[..start]

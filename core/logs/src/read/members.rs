@@ -40,7 +40,9 @@ pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableE
             }
         }
     }
-    if let Some((place, _)) = target.as_ref().filter(|_| entries.is_empty()) {
+    if entries.is_empty()
+        && let Some((place, _)) = target.as_ref()
+    {
         return Err(incomplete(*place));
     }
     entries.sort_by_key(|entry| entry.0);

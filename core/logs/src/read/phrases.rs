@@ -202,7 +202,10 @@ impl<'a> Cursor<'a> {
             ahead.skip("of from in with and last included", ",");
             let is_called = ahead.skip("term lastincludedterm", "@");
             ahead.skip("", ":=");
-            ahead.number().filter(|_| is_called || is_enclosed)
+            if !is_called && !is_enclosed {
+                return None;
+            }
+            ahead.number()
         });
         (!is_enclosed || self.one("", ")]").is_some()).then_some((end.unwrap_or(first), term))
     }
@@ -293,7 +296,10 @@ impl<'a> Cursor<'a> {
             }
             let index = ahead.number()?;
             let later = ahead.attempt(|rest| {
-                rest.one("for", "").filter(|_| peer.is_none())?;
+                rest.one("for", "")?;
+                if peer.is_some() {
+                    return None;
+                }
                 rest.take(&is_peer)
             });
             Some((peer.or(later).cloned(), index))

@@ -46,7 +46,9 @@ pub(super) fn rows_and_settings(
             );
             return Err(TableError::at(summary.place, problem));
         }
-        if let Some(next) = lines.get(at + 1).filter(|_| rows.is_empty()) {
+        if rows.is_empty()
+            && let Some(next) = lines.get(at + 1)
+        {
             check_numbers(line, next)?;
         }
         if lines.len() > 1 && (is_caption || is_heading && at + 1 < lines.len()) {

@@ -65,8 +65,11 @@ impl Draft<'_> {
                 (0..self.rows.len()).filter(|&row| self.labels[row].as_deref().is_some_and(test)),
             )
         };
-        let number = number_in(&wanted)
-            .filter(|_| prefix.is_empty() || is_among(&prefix, "n s p server node peer replica"));
+        let number = if prefix.is_empty() || is_among(&prefix, "n s p server node peer replica") {
+            number_in(&wanted)
+        } else {
+            None
+        };
         let place = match wanted.as_bytes() {
             [letter @ b'a'..=b'z'] if self.labels.iter().all(Option::is_none) => {
                 Some(usize::from(letter - b'a'))

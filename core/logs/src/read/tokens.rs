@@ -99,7 +99,7 @@ fn split(line: &str, places: &[Place]) -> Vec<Token> {
             _ if character.is_alphabetic() => Kind::Word,
             _ => Kind::Sign(character),
         };
-        let open = tokens.last_mut().filter(|_| !is_apart);
+        let open = if is_apart { None } else { tokens.last_mut() };
         match (open, kind) {
             // As in `commit_index` and `S_1`.
             (Some(last), Kind::Sign('_')) if last.kind == Kind::Word => {}

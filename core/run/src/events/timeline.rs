@@ -148,7 +148,7 @@ impl Timeline {
         };
         // Nobody is elected and nothing crashes when the nodes start from a table.
         let is_loaded = before.loaded_at().is_some() && event.cause() == before.loaded_at();
-        if let Some(kind) = kind.filter(|_| !is_loaded) {
+        if !is_loaded && let Some(kind) = kind {
             if self.marks.len() == MAX_MARKS {
                 self.marks.pop_front();
             }

@@ -29,9 +29,10 @@ impl Frame {
     #[doc(hidden)]
     #[must_use]
     pub fn current_exchange(&self) -> Option<&Exchange> {
-        self.exchanges()
-            .back()
-            .filter(|_| self.exchanges.is_last_action)
+        if !self.exchanges.is_last_action {
+            return None;
+        }
+        self.exchanges().back()
     }
 
     /// Whether a client at a node has had an answer since the user's last action.
@@ -140,12 +141,11 @@ impl Frame {
             client,
             asked_in: EventId(self.events - 1),
             node,
-            before: self
-                .nodes
-                .iter()
-                .filter(|_| reads)
-                .map(|each| value_at(each, &key))
-                .collect(),
+            before: if reads {
+                self.nodes.iter().map(|each| value_at(each, &key)).collect()
+            } else {
+                Default::default()
+            },
             newest: reads.then(|| self.newest_version(&key)).flatten(),
             key,
             asked,

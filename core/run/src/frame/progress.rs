@@ -22,7 +22,11 @@ impl Frame {
     #[must_use]
     pub fn progress_of(&self, leader: NodeId) -> &[PeerProgress] {
         let leads = self.node(leader).and_then(|node| node.role()) == Some(Role::Leader);
-        let peers = self.progress.get(&leader).filter(|_| leads);
+        let peers = if leads {
+            self.progress.get(&leader)
+        } else {
+            None
+        };
         peers.map_or(&[], |peers| peers)
     }
 

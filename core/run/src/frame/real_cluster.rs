@@ -196,7 +196,10 @@ impl ClusterReport {
             .peers(member)
             .filter_map(|(_, peer)| peer.status.as_ref());
         let committed = statuses.map(|status| status.raft_index).max()?;
-        let applied = member.applied().filter(|_| member.is_current())?;
+        if !member.is_current() {
+            return None;
+        }
+        let applied = member.applied()?;
         Some(committed.saturating_sub(applied))
     }
 

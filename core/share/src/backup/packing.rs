@@ -62,7 +62,7 @@ pub fn unpack(file: &[u8], most: usize) -> Option<Vec<u8>> {
         Packing::Other(_) => return None,
     };
     files.retain(|inner| Packing::of(inner).is_none() && is_database(inner));
-    files.pop().filter(|_| files.is_empty())
+    if files.len() == 1 { files.pop() } else { None }
 }
 
 /// The little-endian number of at most four bytes at a place.

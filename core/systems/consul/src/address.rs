@@ -19,7 +19,10 @@ pub(super) fn at_http(address: &str) -> Option<NodeId> {
     let (host, digits) = address.split_once(':')?;
     let port: u16 = digits.parse().ok()?;
     let number = u8::try_from(port.checked_sub(FIRST_HTTP_PORT)? + 1).ok()?;
-    NodeId::new(number).filter(|_| matches!(host, HTTP_HOST | "localhost"))
+    if !matches!(host, HTTP_HOST | "localhost") {
+        return None;
+    }
+    NodeId::new(number)
 }
 
 /// The address of a node's machine.

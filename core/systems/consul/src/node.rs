@@ -162,7 +162,11 @@ fn contents_of(server: &Server, time: &LocalTime) -> LazyContents<ConsulContents
     let virtual_time = |at_ms: &u64| time.when(at_ms * 1_000);
     let leadership = server.leadership.as_ref();
     let sessions = leadership.map(|leadership| &leadership.sessions);
-    let contact = server.last_contact_ms.filter(|_| !server.is_leader());
+    let contact = if server.is_leader() {
+        None
+    } else {
+        server.last_contact_ms
+    };
     let liveness = |node| {
         if server.has_left(node) {
             Liveness::Failed

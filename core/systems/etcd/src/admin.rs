@@ -100,7 +100,10 @@ fn find_contact(world: &World<Etcd>, node: NodeId) -> Option<&Member> {
             && world.environment.share_cluster(node, *other)
             && links.connected_since(node, *other).is_some()
     });
-    let (_, contact) = found.filter(|_| is_asked)?;
+    if !is_asked {
+        return None;
+    }
+    let (_, contact) = found?;
     world.members[node.index()].is_wiped().then_some(contact)
 }
 
@@ -108,7 +111,11 @@ fn find_contact(world: &World<Etcd>, node: NodeId) -> Option<&Member> {
 /// it.)
 pub(super) fn check_bootstrap(world: &World<Etcd>, node: NodeId) -> Result<(), ActionError> {
     let member = &world.members[node.index()];
-    let contact = find_contact(world, node).filter(|_| !member.joined_later());
+    let contact = if member.joined_later() {
+        None
+    } else {
+        find_contact(world, node)
+    };
     match contact.and_then(|contact| contact.bootstrapped_member(node, member)) {
         Some(member_id) => Err(ActionError::AlreadyBootstrapped { node, member_id }),
         None => Ok(()),

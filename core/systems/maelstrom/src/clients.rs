@@ -104,7 +104,7 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
     };
     let deadline = ClientTimer::Deadline(id, request);
     environment.schedule_after(timeout_us, ScheduledEvent::Client(deadline));
-    if let Some(waiting) = environment.programs.get_mut(id).filter(|_| needs_topology) {
+    if needs_topology && let Some(waiting) = environment.programs.get_mut(id) {
         waiting.state.held = Some((line, environment.cause));
         send_topology(world);
         send_held(world, id, request);
@@ -210,7 +210,12 @@ pub(super) fn on_deadline(world: &mut World<Maelstrom>, id: RequestId, request: 
     };
     if is_whole(&world.environment) {
         let silent = world.environment.clients.unconfirmed.keys().next().copied();
-        let (member, mut host) = world.member_and_host(silent.filter(|_| is_held).unwrap_or(node));
+        let concerned = if is_held {
+            silent.unwrap_or(node)
+        } else {
+            node
+        };
+        let (member, mut host) = world.member_and_host(concerned);
         member.explain_timeout(is_held, &mut host);
     }
     end_request(
@@ -337,7 +342,8 @@ fn end_request(
 /// The words of a request of `lin-kv`, which replaces the value that its client knows, if there is one. In runs before
 /// `Change::WholeMaelstrom`, also those of the other workloads.
 fn plain_request(next: Operation, client: &mut Client) -> Vec<String> {
-    let known = client.known.take().filter(|_| next.replaces);
+    let earlier = client.known.take();
+    let known = if next.replaces { earlier } else { None };
     let name = |name: &str| name.to_owned();
     match (next.exercise, next.value) {
         (Some(_), None) => vec![name("read")],

@@ -108,7 +108,10 @@ impl Broadcast {
     /// The latency of the broadcast; `None` unless the last read had its number.
     #[must_use]
     pub fn latency_us(&self) -> Option<Micros> {
-        let known_at = self.known_at.filter(|_| self.present_at > self.absent_at)?;
+        if self.present_at <= self.absent_at {
+            return None;
+        }
+        let known_at = self.known_at?;
         Some(self.absent_at.unwrap_or(0).saturating_sub(known_at))
     }
 }
@@ -286,10 +289,8 @@ impl Figures {
                 node,
                 event: NodeEvent::Heard(line),
             } => {
-                if let Some(delivery) = self
-                    .delivered
-                    .take()
-                    .filter(|_| !self.broadcasts.is_empty())
+                if let Some(delivery) = self.delivered.take()
+                    && !self.broadcasts.is_empty()
                 {
                     self.tell((*node, event.at), delivery, line);
                 }
@@ -311,7 +312,9 @@ impl Figures {
                 continue;
             };
             has_number = true;
-            if let Some(before) = ways.get(&from).filter(|_| !ways.contains_key(&node)) {
+            if let Some(before) = ways.get(&from)
+                && !ways.contains_key(&node)
+            {
                 let way = Way {
                     links: before.links + 1,
                     took_us: now - *at,

@@ -101,7 +101,7 @@ impl ProgramNode {
             self.hints.on_timeout(self.node, host.now())
         };
         let is_awake = self.runs && host.environment.node(self.node).backlog.is_none();
-        if let Some(text) = hint.filter(|_| is_awake) {
+        if is_awake && let Some(text) = hint {
             host.emit(NodeEvent::Logged(text.into()));
         }
     }
@@ -111,9 +111,10 @@ impl ProgramNode {
         let log = |text: String| NodeEvent::Logged(text.into());
         let is_whole = host.environment.behaviour.has(Change::WholeMaelstrom);
         let any_body = |error| {
-            Envelope::with_any_body(line)
-                .filter(|_| is_whole)
-                .ok_or(error)
+            if !is_whole {
+                return Err(error);
+            }
+            Envelope::with_any_body(line).ok_or(error)
         };
         let envelope = match serde_json::from_str(line).or_else(any_body) {
             Ok(envelope) => envelope,
@@ -126,10 +127,10 @@ impl ProgramNode {
             }
         };
         let hint = self.hints.on_print(self.node, &envelope, host.now());
-        if let Some(text) = hint.filter(|_| is_whole) {
+        if is_whole && let Some(text) = hint {
             host.emit(log(text));
         }
-        if let Some(service) = Service::by_name(&envelope.dest).filter(|_| is_whole) {
+        if is_whole && let Some(service) = Service::by_name(&envelope.dest) {
             return ask_service(host.environment, self.node, service, line);
         }
         match Receiver::parse(&envelope.dest) {

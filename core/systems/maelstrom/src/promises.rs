@@ -262,7 +262,10 @@ impl ProgramChecker {
     }
 
     fn check_leader(&mut self, node: NodeId, report: &Report, reporter: &mut Reporter<'_>) {
-        let Some(term) = report.term.filter(|_| report.role.is_some()) else {
+        if report.role.is_none() {
+            return;
+        }
+        let Some(term) = report.term else {
             return;
         };
         self.judged.insert(Promise::ElectionSafety);

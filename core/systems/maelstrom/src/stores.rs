@@ -153,11 +153,15 @@ impl Sequential {
         let (old_reply, change) = execute(request, old, self.values.len(), true);
         if change.is_none() || change.as_ref() == old {
             *seen = self.changes - behind;
-            let stale = newest.filter(|_| old != newest).map(|value| Staleness {
-                key,
-                seen: old.map(Exact::to_string),
-                newest: value.to_string(),
-            });
+            let stale = if old != newest {
+                newest.map(|value| Staleness {
+                    key,
+                    seen: old.map(Exact::to_string),
+                    newest: value.to_string(),
+                })
+            } else {
+                None
+            };
             return (old_reply, stale);
         }
         let (reply, written) = execute(request, newest, self.values.len(), true);

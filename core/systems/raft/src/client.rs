@@ -165,7 +165,10 @@ impl ProgramHandler<PaperRaft> for Client {
         let client = &mut program.state;
         let is_current = client.serial == heard.serial;
         let is_cut = node != heard.from && env.network.links.is_cut(heard.from, node);
-        let Some(call) = client.call.as_mut().filter(|_| is_current && !is_cut) else {
+        if !is_current || is_cut {
+            return;
+        }
+        let Some(call) = client.call.as_mut() else {
             return;
         };
         match heard.answer {
@@ -175,7 +178,9 @@ impl ProgramHandler<PaperRaft> for Client {
             }
             Answer::NotLeader(named) if call.is_sent && call.server == heard.from => {
                 let hint = named.filter(|leader| !call.hinted.contains(leader));
-                call.hinted.extend(hint.filter(|_| cluster.has_outsiders));
+                if cluster.has_outsiders {
+                    call.hinted.extend(hint);
+                }
                 // Hints can be out of date and lead in a circle, so only the first is followed at once.
                 let is_fresh = hint.is_some() && !call.is_redirected;
                 call.server = hint.unwrap_or(cluster.after(heard.from));

@@ -51,9 +51,10 @@ impl Snapshot {
 
     /// The result of applying a log up to an index; `None` if that is before its snapshot or beyond its end.
     pub(crate) fn of_log(log: &Log, index: u64, initial: &Rc<Configuration>) -> Option<Self> {
-        let term = log
-            .term_at(index)
-            .filter(|_| index >= log.snapshot_index())?;
+        let term = log.term_at(index)?;
+        if index < log.snapshot_index() {
+            return None;
+        }
         let (mut store, mut configuration) = match log.snapshot_state() {
             Some(earlier) if !earlier.is_prefix_of(log) => return None,
             Some(earlier) => (earlier.store.clone(), Rc::clone(&earlier.configuration)),

@@ -86,7 +86,11 @@ impl Machine {
     /// The minimum election timeout of §6. An exact timeout stands for one draw from a range that all nodes share, so it
     /// is not that minimum itself.
     pub(crate) fn minimum_timeout_us(&self) -> Micros {
-        let shared_us = self.shared_minimum_us.filter(|_| !self.timeouts.is_empty());
+        let shared_us = if self.timeouts.is_empty() {
+            None
+        } else {
+            self.shared_minimum_us
+        };
         shared_us.unwrap_or_else(|| self.least_timeout_us())
     }
 

@@ -50,7 +50,9 @@ impl Server {
             self.queries.clear();
             self.replication = Replication::new(self.machine.least_timeout_ticks());
         }
-        if let Some(candidate) = vote.filter(|_| (term, vote) != (last.term, last.vote)) {
+        if let Some(candidate) = vote
+            && (term, vote) != (last.term, last.vote)
+        {
             host.emit(NodeEvent::Voted { term, candidate });
         }
     }

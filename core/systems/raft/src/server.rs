@@ -223,7 +223,9 @@ impl Server {
         for index in self.last_applied + 1..=last {
             let logged = self.raft.log().entry(index).and_then(Proposal::of);
             self.before_applying(index, logged.as_ref(), host);
-            if let Some(proposal) = logged.filter(|_| index > self.machine.executed) {
+            if index > self.machine.executed
+                && let Some(proposal) = logged
+            {
                 let response = self.store.apply_at(index, &proposal);
                 responses.extend(proposal.origin.zip(response));
             }

@@ -108,7 +108,14 @@ impl LoadedNode {
                 (self.last_applied() < *commit).then(|| self.last_applied().to_string()),
             ),
             ("match", match_index.as_deref().map(list)),
-            ("votes", self.votes.as_deref().filter(|_| stands).map(list)),
+            (
+                "votes",
+                if stands {
+                    self.votes.as_deref().map(list)
+                } else {
+                    None
+                },
+            ),
         ];
         for (name, given) in named {
             fields.extend(given.map(|value| format!("{name}={value}")));

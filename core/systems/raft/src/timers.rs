@@ -120,7 +120,9 @@ impl Server {
         if !self.timer_runs() {
             return;
         }
-        if let Some(ticks) = self.timeout_ticks().filter(|_| !self.is_leader()) {
+        if !self.is_leader()
+            && let Some(ticks) = self.timeout_ticks()
+        {
             let earlier_ticks = ticks.saturating_sub(self.timer.elapsed + 1);
             let last_tick_at = self.machine.clock.tick_at(earlier_ticks.into());
             let expires_at = self.timer.deadline.unwrap_or(last_tick_at);

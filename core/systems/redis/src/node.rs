@@ -157,7 +157,9 @@ impl RedisNode {
                     waiting.extend(self.handle(to, message, now_ms).list);
                 }
                 Effect::Send(to, mut message) if to.number() <= self.nodes => {
-                    if let Some(server) = self.server.as_ref().filter(|_| message.has_write()) {
+                    if message.has_write()
+                        && let Some(server) = self.server.as_ref()
+                    {
                         host.note(Note::AboutEntry(
                             message.packet(self.node, to),
                             server.writes,

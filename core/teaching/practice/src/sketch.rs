@@ -90,7 +90,7 @@ impl Sketch {
             return false;
         };
         self.leader = winner;
-        self.term = self.term + 1;
+        self.term += 1;
         self.moves.push((winner, Move::Stand(self.term)));
         true
     }

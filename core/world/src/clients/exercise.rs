@@ -166,7 +166,7 @@ impl Topology {
         match (self, self.children()) {
             _ if low == high => false,
             (_, Some(children)) => (high - 1) / children == low,
-            (Self::Grid, _) => high == low + row || high == low + 1 && high % row > 0,
+            (Self::Grid, _) => high == low + row || high == low + 1 && !high.is_multiple_of(row),
             (Self::Line, _) => high == low + 1,
             _ => true,
         }

@@ -116,10 +116,12 @@ impl LogEntry {
     #[doc(hidden)]
     #[must_use]
     pub fn with_key(mut self, key: &str) -> Self {
-        let parts = self
-            .as_command()
-            .filter(|_| key.contains(' '))
-            .and_then(|command| command.split_once(' '));
+        let parts = if key.contains(' ') {
+            self.as_command()
+                .and_then(|command| command.split_once(' '))
+        } else {
+            None
+        };
         let end = parts
             .filter(|(_, rest)| rest.starts_with(key))
             .map(|(verb, _)| verb.len() + 1 + key.len());
@@ -144,9 +146,10 @@ impl LogEntry {
     #[must_use]
     pub fn as_command(&self) -> Option<&str> {
         let is_command = self.0.entry_type == COMMAND;
-        std::str::from_utf8(&self.0.data)
-            .ok()
-            .filter(|_| is_command)
+        if !is_command {
+            return None;
+        }
+        std::str::from_utf8(&self.0.data).ok()
     }
 
     /// The raft crate's entry, without its data.

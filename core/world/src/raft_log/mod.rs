@@ -437,7 +437,11 @@ impl<S: LogSnapshot> Storage for LogStorage<S> {
     /// the message leaves, as etcd does (`etcdserver/snapshot_merge.go`): a node that was added
     /// after the newest snapshot would not find itself in it.
     fn snapshot(&self, _request_index: u64, _to: u64) -> raft::Result<Snapshot> {
-        let offered = self.snapshot_state().filter(|_| S::IS_SENT_BY_CRATE);
+        let offered = if S::IS_SENT_BY_CRATE {
+            self.snapshot_state()
+        } else {
+            None
+        };
         let snapshot = offered.ok_or(raft::Error::Store(
             StorageError::SnapshotTemporarilyUnavailable,
         ))?;

@@ -131,7 +131,10 @@ impl Subject {
             return None;
         };
         let (verb, _, value) = words(command);
-        place_in(value).filter(|_| verb == PLACED)
+        if verb != PLACED {
+            return None;
+        }
+        place_in(value)
     }
 
     /// The command of another system than etcd, as a client would type it.

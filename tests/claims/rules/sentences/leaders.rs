@@ -156,13 +156,10 @@ fn lowers(f: &Facts<'_>, a: &Args<'_>) -> bool {
 /// The last index of the snapshot, if the receiver needs entries that the leader no longer has.
 fn sends_snapshot(f: &Facts<'_>, to: NodeId) -> Option<u64> {
     let is_needed = f.progress(to)[1]?.next_index() < f.is.first_index;
-    Some(
-        f.sends_now(Kind::Snapshot, to)
-            .filter(|_| is_needed)?
-            .packet
-            .index
-            .into(),
-    )
+    if !is_needed {
+        return None;
+    }
+    Some(f.sends_now(Kind::Snapshot, to)?.packet.index.into())
 }
 
 fn sent_entries(f: &Facts<'_>, to: NodeId, index: u64, term: u64) -> Option<u64> {

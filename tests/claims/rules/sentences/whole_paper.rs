@@ -114,7 +114,11 @@ fn is_confirmed(f: &Facts<'_>) -> bool {
     let earlier = queries(f.was)
         .first()
         .map_or(&[][..], |query| &query.confirmed);
-    let replying = f.from().filter(|_| f.is(Kind::AppendResponse));
+    let replying = if f.is(Kind::AppendResponse) {
+        f.from()
+    } else {
+        None
+    };
     is_majority(&f.is.configuration, |voter| {
         voter == f.node || replying == Some(voter) || earlier.contains(&voter)
     })

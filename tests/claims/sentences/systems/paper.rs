@@ -235,7 +235,8 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 /// The order that the node at the beginning of the sentence was given.
 fn order(moment: &Moment<'_>, args: &Args<'_>) -> Option<Order> {
-    Order::of(moment.action()?).filter(|_| moment.event.node() == args.node(0))
+    let order = Order::of(moment.action()?)?;
+    (moment.event.node() == args.node(0)).then_some(order)
 }
 
 fn settings(moment: &Moment<'_>) -> Settings {

@@ -192,7 +192,7 @@ impl ModelTxn<'_> {
         self.change(&request.key, Some(after));
         Ok(PutResponse {
             header: self.header(),
-            prev_kv: before.filter(|_| request.prev_kv),
+            prev_kv: if request.prev_kv { before } else { None },
         })
     }
 

@@ -173,10 +173,11 @@ fn check_watcher(watcher: &Watcher, model: &Model, seed: u64) {
         // `prev_kv` is the value before the revision, even if the transaction changed the key more
         // than once. A created key has none, even if the same transaction deleted it before.
         let is_created = event.r#type == 0 && kv.create_revision == kv.mod_revision;
-        let before = model
-            .keyspace(change.revision - 1)
-            .get(&change.key)
-            .filter(|_| !is_created);
+        let before = if is_created {
+            None
+        } else {
+            model.keyspace(change.revision - 1).get(&change.key)
+        };
         let is_readable = change.revision > model.compacted;
         if event.prev_kv.is_some() || is_readable {
             assert_eq!(event.prev_kv.as_ref(), before, "{what}: before {change:?}");

@@ -51,10 +51,13 @@ fn message_steps(run: &Run) -> Vec<EventId> {
     let trace = run.trace();
     let mut groups: BTreeMap<EventId, EventId> = BTreeMap::new();
     for (id, event) in trace.since(EventId(0)) {
-        let cause = event
-            .cause()
-            .filter(|_| !matches!(event.kind, EventKind::Delivered { .. }))
-            .filter(|cause| trace.get(*cause).is_some_and(|cause| cause.at == event.at));
+        let cause = if matches!(event.kind, EventKind::Delivered { .. }) {
+            None
+        } else {
+            event
+                .cause()
+                .filter(|cause| trace.get(*cause).is_some_and(|cause| cause.at == event.at))
+        };
         groups.insert(id, cause.map_or(id, |cause| groups[&cause]));
     }
     // The message to which the sender of another one has reacted.
@@ -191,7 +194,7 @@ fn each_step_of_a_write_changes_one_thing() {
                 "seed {seed}, event {last:?}: {before:?}, {after:?}"
             );
             before = after;
-            steps = steps + 1;
+            steps += 1;
         }
         // Asked, in a log, on five disks, committed, applied five times, answered.
         assert_eq!(steps, 14, "seed {seed}");

@@ -242,7 +242,8 @@ impl History {
                         json!([if self.has_lists { "append" } else { "w" }, key, value])
                     }
                     Step::Read(seen) if is_end && self.has_lists => json!(["r", key, seen]),
-                    Step::Read(seen) => json!(["r", key, seen.last().filter(|_| is_end)]),
+                    Step::Read(seen) if is_end => json!(["r", key, seen.last()]),
+                    Step::Read(_) => json!(["r", key, null]),
                 })
                 .collect();
             let program = *clients

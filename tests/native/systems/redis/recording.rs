@@ -87,7 +87,9 @@ pub(crate) fn steps(section: &Section) -> Vec<Step> {
         {
             StepKind::Remark(remark.to_owned())
         } else {
-            if let Some(step) = steps.last_mut().filter(|_| !line.is_empty()) {
+            if !line.is_empty()
+                && let Some(step) = steps.last_mut()
+            {
                 step.output.push(line.to_owned());
             }
             continue;

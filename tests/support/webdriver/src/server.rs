@@ -39,7 +39,9 @@ impl Server {
         assert!(mount.starts_with('/') && mount.ends_with('/'));
         let find = move |request: &Request| {
             let name = name_in(&format!("/{}", request.path.strip_prefix(mount)?));
-            if let Some(content) = compressed.get(&name).filter(|_| request.accepts_gzip) {
+            if request.accepts_gzip
+                && let Some(content) = compressed.get(&name)
+            {
                 let file = Response::file(media_type(&name), content.as_slice());
                 return Some(file.with("Content-Encoding", "gzip"));
             }

@@ -131,10 +131,11 @@ impl Figure {
                     index,
                     term,
                     is_committed,
-                    fate: leaders
-                        .flatten()
-                        .filter(|_| is_lacking)
-                        .map(|_| Fate::Doomed),
+                    fate: if is_lacking {
+                        leaders.flatten().map(|_| Fate::Doomed)
+                    } else {
+                        None
+                    },
                     ring: (is_committed
                         && is_lacking
                         && leader.is_some_and(|it| it.term >= own.term))

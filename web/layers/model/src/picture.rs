@@ -64,12 +64,13 @@ impl PictureChoice {
 
     /// The node whose knowledge is shown.
     pub fn observer(self, system: SystemKind) -> Option<NodeId> {
-        self.observer
-            .or(self
-                .scripted_observer
-                .filter(|_| !self.is_revealed)
-                .map(|(node, _)| node))
-            .filter(|_| matches!(system, SystemKind::Etcd | SystemKind::Raft))
+        if !matches!(system, SystemKind::Etcd | SystemKind::Raft) {
+            return None;
+        }
+        match (self.observer, self.scripted_observer) {
+            (None, Some((node, _))) if !self.is_revealed => Some(node),
+            (chosen, _) => chosen,
+        }
     }
 
     /// The user's own choice.

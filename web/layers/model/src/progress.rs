@@ -238,7 +238,10 @@ impl Progress {
     /// Where the student has left a lesson that is not finished.
     pub fn place(&self, item: Item) -> Option<Place> {
         let place = self.places.get(item.name()).copied();
-        place.filter(|_| !item.is_task() && !self.is_done(item))
+        if item.is_task() || self.is_done(item) {
+            return None;
+        }
+        place
     }
 
     /// What to go on with: the last lesson, or else the next item that is not done. `None` if the path is done.

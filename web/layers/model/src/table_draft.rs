@@ -162,7 +162,7 @@ impl TableDraft {
     /// What the headline is about. It gives no covered answer away.
     pub fn focus(&self) -> Option<Asked> {
         match self.asked {
-            Some(asked) => Some(asked).filter(|_| self.shows(asked.topic())),
+            Some(asked) => self.shows(asked.topic()).then_some(asked),
             None => self
                 .covered
                 .is_empty()

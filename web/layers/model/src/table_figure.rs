@@ -33,9 +33,11 @@ impl Figure {
         };
         let row = |(node, row): (NodeId, &Row)| {
             let entry = |(index, term): (u64, &u64)| FigureEntry {
-                fate: answered
-                    .fate(Cell { node, index })
-                    .filter(|_| shows(TableTopic::Survival)),
+                fate: if shows(TableTopic::Survival) {
+                    answered.fate(Cell { node, index })
+                } else {
+                    None
+                },
                 ring: ring(Cell { node, index }),
                 ..FigureEntry::plain(index, *term, row.commit())
             };
@@ -51,9 +53,11 @@ impl Figure {
                         Some((index, table.configuration_at(Cell { node, index })?.clone()))
                     });
             let mut drawn = FigureRow {
-                can_win: answered
-                    .can_win(node)
-                    .filter(|_| shows(TableTopic::Leaders)),
+                can_win: if shows(TableTopic::Leaders) {
+                    answered.can_win(node)
+                } else {
+                    None
+                },
                 configurations: configured.collect(),
                 ..FigureRow::new(node, state_of(row.leads(), row.is_down()), entries)
             };

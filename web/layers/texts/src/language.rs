@@ -111,9 +111,11 @@ fn format(file: &File, id: &str, arguments: &FluentArgs<'_>) -> Phrase {
     let marked = told_in(language()).or_else(|_| told_in(ENGLISH));
     // A test has formatted each English message.
     let mut phrase = markup::read(&marked.unwrap_or_else(|mistake| format!("{id}: {mistake}")));
-    for piece in phrase.0.iter_mut().filter(|_| lacks_blanks()) {
-        if let Piece::Text(text) = piece {
-            *text = without_stray_blanks(text);
+    if lacks_blanks() {
+        for piece in &mut phrase.0 {
+            if let Piece::Text(text) = piece {
+                *text = without_stray_blanks(text);
+            }
         }
     }
     phrase

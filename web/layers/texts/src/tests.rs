@@ -245,12 +245,14 @@ fn no_message_has_a_mistake() {
             });
             let numbers = [0_u64, 1, 2].map(FluentValue::from);
             let names = variants.iter().map(|name| FluentValue::from(name.as_str()));
-            for value in names.chain(numbers).filter(|_| own.contains_key(*id)) {
-                let given = arguments.iter().map(|name| (*name, value.clone()));
-                let mistake = bundle.format(id, &given.collect()).err();
-                mistakes.extend(
-                    mistake.map(|error| format!("{}/{file}.ftl: {id}: {error}", language.tag)),
-                );
+            if own.contains_key(*id) {
+                for value in names.chain(numbers) {
+                    let given = arguments.iter().map(|name| (*name, value.clone()));
+                    let mistake = bundle.format(id, &given.collect()).err();
+                    mistakes.extend(
+                        mistake.map(|error| format!("{}/{file}.ftl: {id}: {error}", language.tag)),
+                    );
+                }
             }
         }
     }

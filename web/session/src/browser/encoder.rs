@@ -115,7 +115,9 @@ impl Encoder {
         let on_chunk = Closure::new(move |given, metadata| {
             let mut chunk = read(&given);
             record = description(&metadata).or(record.take());
-            if let Some(known) = record.as_ref().filter(|_| format == VideoFormat::Mp4) {
+            if format == VideoFormat::Mp4
+                && let Some(known) = record.as_ref()
+            {
                 chunk.convert_to_annex_b(known);
             }
             encoded.borrow_mut().push(chunk);

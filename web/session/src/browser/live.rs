@@ -48,7 +48,10 @@ pub fn live_token() -> Option<String> {
             let _refused = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
         }
     }
-    stored_in_tab(TOKEN_KEY).filter(|_| !is_saved_run())
+    if is_saved_run() {
+        return None;
+    }
+    stored_in_tab(TOKEN_KEY)
 }
 
 /// An open connection to the process.
@@ -136,7 +139,10 @@ pub(crate) async fn get_live_file(path: &str) -> Option<Blob> {
     let fetched = JsFuture::from(window().fetch_with_str(path)).await;
     let response: Response = fetched.ok()?.dyn_into().ok()?;
     let file = JsFuture::from(response.blob().ok()?).await.ok()?;
-    file.dyn_into().ok().filter(|_| response.ok())
+    if !response.ok() {
+        return None;
+    }
+    file.dyn_into().ok()
 }
 
 /// The text of a file that the process has served.

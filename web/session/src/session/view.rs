@@ -239,18 +239,18 @@ impl View {
 
     /// The table of logs, while its editor covers the run.
     pub fn edited_table(&self) -> Option<Rc<TableDraft>> {
-        self.exam
-            .table()
-            .filter(|_| self.screen == Screen::Table)
-            .cloned()
+        if self.screen != Screen::Table {
+            return None;
+        }
+        self.exam.table().cloned()
     }
 
     /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
     pub fn voted_table(&self) -> Option<(Rc<TableDraft>, Option<TableTopic>)> {
-        let draft = self
-            .exam
-            .table()
-            .filter(|_| self.screen == Screen::TableVote)?;
+        if self.screen != Screen::TableVote {
+            return None;
+        }
+        let draft = self.exam.table()?;
         // The run must not show through while the lesson is still being prepared.
         let scene = self.throttled.lesson.as_ref();
         let pause = scene.map(|scene| scene.pauses[scene.current]);
@@ -263,9 +263,10 @@ impl View {
 
     /// The practice question, unless a lesson has its place.
     pub fn open_exercise(&self) -> Option<Rc<Exercise>> {
-        self.exercise()
-            .filter(|_| !self.screen.is_lesson())
-            .cloned()
+        if self.screen.is_lesson() {
+            return None;
+        }
+        self.exercise().cloned()
     }
 
     /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
@@ -399,9 +400,10 @@ impl View {
     /// The class that is open, while the app is presented.
     pub fn presented_class(&self) -> Option<Rc<ClassReport>> {
         let opened = self.class.opened();
-        opened
-            .filter(|_| self.page == PageView::Presenting)
-            .cloned()
+        if self.page != PageView::Presenting {
+            return None;
+        }
+        opened.cloned()
     }
 
     /// Whether light letters stand on a dark ground.

@@ -162,7 +162,7 @@ impl Autosave {
             is_saving.set(false);
             let error = saved.err();
             let failed_before = failed.replace(error.is_some());
-            done(error.filter(|_| !failed_before));
+            done(if failed_before { None } else { error });
             // If this fails, it is tried again after the next save.
             let _retried = storage.delete_old().await;
         });

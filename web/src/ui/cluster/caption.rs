@@ -25,7 +25,10 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
 pub(crate) fn step_point(view: &View) -> Option<Phrase> {
     let scene = view.throttled.lesson.as_ref()?;
     let is_wanted = has_panel(view) && (scene.arrived || scene.is_for_beginners());
-    let heading = step_heading(view).filter(|_| is_wanted)?;
+    if !is_wanted {
+        return None;
+    }
+    let heading = step_heading(view)?;
     Some(answers_point(view).map_or(heading, |point| words::video::phrase(&point)))
 }
 
@@ -60,10 +63,18 @@ pub(crate) fn step_text(view: &View) -> Option<Phrase> {
 /// step that has only a heading.
 pub(crate) fn pause_text(lesson: &PlayedScene, pause: Pause) -> Option<Phrase> {
     let step = &lesson.steps[pause.step];
-    let answered = step.question.as_ref().filter(|_| pause.answered);
+    let answered = if pause.answered {
+        step.question.as_ref()
+    } else {
+        None
+    };
     let part = answered.map_or(&step.part, |question| &question.reveal);
     let joined = |texts: &[Text]| texts.iter().map(words::video::phrase).reduce(Phrase::then);
-    let intro = joined(&lesson.intro).filter(|_| pause.step == 0 && !pause.answered);
+    let intro = if pause.step == 0 && !pause.answered {
+        joined(&lesson.intro)
+    } else {
+        None
+    };
     // Even without an explanation, an answer does not stand under an unrelated event.
     let text = joined(&part.text).or(step.question.as_ref().map(|_| Phrase::default()));
     intro

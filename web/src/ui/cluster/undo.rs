@@ -44,7 +44,13 @@ pub(crate) fn UndoButtons() -> Html {
 #[component]
 pub(crate) fn OtherEnding() -> Html {
     let onclick = use_store().on_click(SessionCommand::SwapEndings);
-    let ending = use_view(|view| view.other_ending().filter(|_| view.stop().is_none()));
+    let ending = use_view(|view| {
+        if view.stop().is_none() {
+            view.other_ending()
+        } else {
+            None
+        }
+    });
     html! {
         if let Some(told) = ending {
             <button type="button" class="other-ending" data-testid="other-ending" title={told.text()} {onclick}>

@@ -68,13 +68,13 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     };
     let key = event.key();
     if browser::is_search_key(event) && store.view().page != PageView::Embedded {
-        let words = SearchRequest::words(
-            store
-                .view()
-                .typed_question()
-                .filter(|_| is_in(".console"))
-                .unwrap_or_default(),
-        );
+        let view = store.view();
+        let typed = if is_in(".console") {
+            view.typed_question()
+        } else {
+            None
+        };
+        let words = SearchRequest::words(typed.unwrap_or_default());
         return Some(KeyAction::Send(SessionCommand::Search(
             store.view().search.clone().or(Some(words)),
         )));
@@ -83,7 +83,9 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if key == "F2" && !is_in("dialog") && store.view().is_improvising() {
         return Some(KeyAction::Send(PlanCommand::Return.into()));
     }
-    if let Some(name) = browser::undo_key(event).filter(|_| !is_in("dialog[open]")) {
+    if let Some(name) = browser::undo_key(event)
+        && !is_in("dialog[open]")
+    {
         return undo_command(name, &store.view()).map(KeyAction::Send);
     }
     // No other key acts on the run behind the questions.
@@ -254,7 +256,10 @@ fn is_waiting(view: &View) -> bool {
 fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
     let pause = scene.pauses[scene.current];
     let asked = scene.played.steps[pause.step].question.as_ref();
-    let question = asked.filter(|_| scene.waits_for_answer())?;
+    let question = asked?;
+    if !scene.waits_for_answer() {
+        return None;
+    }
     let index = ["a", "b", "c", "d", "e", "f", "g", "h"]
         .iter()
         .position(|letter| key.eq_ignore_ascii_case(letter))?;

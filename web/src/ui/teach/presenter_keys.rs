@@ -59,7 +59,11 @@ pub(crate) fn KeyLine() -> Html {
     let (prompt, paused) = use_view(|view| {
         (
             view.lecture.prompt().cloned(),
-            paused_node(&view.frame).filter(|_| view.seen_by().is_none()),
+            if view.seen_by().is_none() {
+                paused_node(&view.frame)
+            } else {
+                None
+            },
         )
     });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);

@@ -56,7 +56,7 @@ pub(crate) fn Presenting() -> Html {
         if shows_slide {
             return html! { <Slide /> };
         }
-        if let Some(asked) = scene.clone().filter(|_| is_alone) {
+        if is_alone && let Some(asked) = scene.clone() {
             return html! {
                 <div class="alone">
                     <LessonQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>

@@ -62,7 +62,10 @@ pub(super) async fn first_keys(client: &Client, keys_only: bool) -> Result<Range
             .iter()
             .map(|kv| kv.key.len() + kv.value.len())
             .max();
-        let Some(bytes) = largest.filter(|_| all.more && all.kvs.len() < MAX_KEYS) else {
+        if !all.more || all.kvs.len() >= MAX_KEYS {
+            return Ok(all);
+        }
+        let Some(bytes) = largest else {
             return Ok(all);
         };
         page_keys = (PAGE_BYTES / bytes.max(1)).clamp(1, MAX_PAGE_KEYS.min(page_keys * 4));

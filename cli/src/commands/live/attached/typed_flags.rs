@@ -59,7 +59,8 @@ impl Arguments {
             } else if let Some(flag) = FLAGS.into_iter().find(|known| *known == name) {
                 let given = joined.or_else(|| rest.next().map(String::as_str));
                 let value = given.ok_or_else(|| format!("--{flag} needs a value"))?;
-                let earlier = flags.remove(flag).filter(|_| flag == "endpoints");
+                let removed = flags.remove(flag);
+                let earlier = if flag == "endpoints" { removed } else { None };
                 flags.insert(
                     flag,
                     earlier.map_or(value.to_owned(), |list| format!("{list},{value}")),

@@ -184,9 +184,10 @@ fn unescape<'a>(text: &'a str, bytes: &mut Vec<u8>) -> Option<&'a str> {
     };
     let number = text.get(start..start + digits)?;
     let all_digits = number.chars().all(|digit| digit.is_digit(radix));
-    let number = u32::from_str_radix(number, radix)
-        .ok()
-        .filter(|_| all_digits)?;
+    if !all_digits {
+        return None;
+    }
+    let number = u32::from_str_radix(number, radix).ok()?;
     match kind {
         'u' | 'U' => push(bytes, char::from_u32(number)?),
         _ => bytes.push(u8::try_from(number).ok()?),

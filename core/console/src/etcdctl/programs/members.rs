@@ -99,7 +99,9 @@ impl Program for Update {
                 None => client.send(Request::MemberUpdate(request.clone())),
             };
         };
-        if let Some(node) = own.filter(|_| result.is_ok()) {
+        if result.is_ok()
+            && let Some(node) = own
+        {
             machines.show_peer_urls(node, &peer_url(node.raft_id()));
             let given = addresses.try_for_each(|(url, address)| machines.give(url, &address, node));
             let notes = given.and_then(|()| machines.finish());

@@ -79,7 +79,10 @@ impl<'a> ConditionContext<'a> {
 
     /// What has to be said instead of "no property is violated", if not everything was checked.
     pub(crate) fn warning(self) -> Option<String> {
-        let checks = self.checks.filter(|_| self.first_violation.is_none())?;
+        if self.first_violation.is_some() {
+            return None;
+        }
+        let checks = self.checks?;
         let promise = checks
             .inconclusive(self.is_final)
             .or_else(|| checks.undecided_so_far().pop())?;

@@ -128,7 +128,10 @@ impl Objective {
 
     /// The condition, if the objective is about one moment and has no alternatives.
     pub(crate) fn as_plain(&self) -> Option<&Condition> {
-        self.0[0].as_plain().filter(|_| self.0.len() == 1)
+        if self.0.len() != 1 {
+            return None;
+        }
+        self.0[0].as_plain()
     }
 
     /// Whether the objective has `never` or `always`, which hold from the start.

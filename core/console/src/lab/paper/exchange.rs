@@ -82,7 +82,7 @@ impl Peer {
 /// The term in which a node stands if it is told to time out until it reaches `term`.
 fn term_of_election(frame: &Frame, node: NodeId, term: u64) -> u64 {
     let stays = frame.raft_settings().breaks(RuleChange::StandInSameTerm) && frame.nodes.len() > 1;
-    let own = frame.node(node).filter(|_| stays);
+    let own = if stays { frame.node(node) } else { None };
     own.map_or(term, |it| it.term.max(1))
 }
 

@@ -118,7 +118,10 @@ impl Fields {
         while !rest.is_empty() {
             let name = rest.parse(&expected, |word| {
                 let found = names.iter().find(|name| is_named(word, name));
-                found.or(names.first().filter(|_| word == "from")).copied()
+                match found {
+                    None if word == "from" => names.first().copied(),
+                    _ => found.copied(),
+                }
             })?;
             if name == names[0] {
                 fields.from = Some(rest.node()?);

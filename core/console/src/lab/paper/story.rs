@@ -64,10 +64,8 @@ pub(crate) fn replicate(args: &mut Arguments<'_>) -> LabResult {
         .collect();
     let (node, mut peers) = leader_and_peers(args)?;
     // A node outside the leader's configuration is none of its followers.
-    if let Some(own) = args
-        .frame()
-        .node(node)
-        .filter(|_| words.contains(&"followers"))
+    if words.contains(&"followers")
+        && let Some(own) = args.frame().node(node)
     {
         peers.retain(|peer| {
             own.configuration.is_voter(*peer) || words.contains(&&*peer.to_string())

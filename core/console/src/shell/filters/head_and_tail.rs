@@ -85,7 +85,9 @@ impl Filter for End {
                     .iter()
                     .position(|it| self.counts_bytes || *it == b'\n');
                 let oldest = self.held.drain(..last.map_or(self.held.len(), |it| it + 1));
-                passed.extend(oldest.filter(|_| self.is_head));
+                if self.is_head {
+                    passed.extend(oldest);
+                }
             }
         }
         written.out += &String::from_utf8_lossy(&passed);

@@ -145,6 +145,9 @@ pub(super) fn arriving(frame: &Frame) -> impl Iterator<Item = (Micros, &InFlight
         let is_unhindered = !flight.is_delayed
             && is_up(frame, packet.to)
             && !frame.links.get(packet.from, packet.to).cut;
-        Some((flight.arrives_at.filter(|_| is_unhindered)?, flight))
+        if !is_unhindered {
+            return None;
+        }
+        Some((flight.arrives_at?, flight))
     })
 }

@@ -35,11 +35,10 @@ pub(super) struct Entry {
 /// The value of a field such as `2` or `T2`. Some programs give their placeholder the term -1.
 pub(super) fn number(field: &str) -> Option<u64> {
     let digits = field.strip_prefix(['t', 'T', 'i']).unwrap_or(field);
-    digits
-        .parse()
-        .ok()
-        .filter(|_| !digits.starts_with('+'))
-        .or((field == "-1").then_some(0))
+    match digits.parse() {
+        Ok(number) if !digits.starts_with('+') => Some(number),
+        _ => (field == "-1").then_some(0),
+    }
 }
 
 pub(super) fn closer(opener: char) -> Option<char> {
@@ -103,10 +102,16 @@ impl Text<'_> {
             });
         }
         // Within an entry, `<` is more likely part of an arrow.
-        let Some(last) = closer(first).filter(|_| first != '<' || depth == 0) else {
+        if first == '<' && depth != 0 {
+            return Some(at);
+        }
+        let Some(last) = closer(first) else {
             return Some(at);
         };
-        while *self.0.get(at).filter(|_| depth < MAX_DEPTH)? != last {
+        if depth >= MAX_DEPTH {
+            return None;
+        }
+        while *self.0.get(at)? != last {
             at = self.after_unit(at, depth + 1)?;
         }
         Some(at + 1)
@@ -182,9 +187,10 @@ impl Text<'_> {
                 joint = '(';
                 end = self.after_unit(next, 1)?;
             } else {
-                end = self
-                    .after_command(start, joint)
-                    .filter(|_| " -:/@".contains(joint))?;
+                if !" -:/@".contains(joint) {
+                    return None;
+                }
+                end = self.after_command(start, joint)?;
             }
             let command = self.string(start..end);
             // A mere word after a space is a setting or a remark, unless both fill a cell.
@@ -273,7 +279,10 @@ impl Text<'_> {
         } else {
             self.after_name(from)
         };
-        closer(self.at(open)).filter(|_| !is_among(&name, "snapshot snap"))?;
+        if is_among(&name, "snapshot snap") {
+            return None;
+        }
+        closer(self.at(open))?;
         let end = self
             .after_unit(open, 0)
             .filter(|&last| is_listed || !self.0[open..last].contains(&'\n'))?;

@@ -91,8 +91,10 @@ impl Item {
 }
 
 pub(super) fn text(bytes: &[u8]) -> Option<String> {
-    let short = Some(bytes).filter(|_| bytes.len() <= MAX_TEXT_BYTES)?;
-    str::from_utf8(short).ok().map(str::to_owned)
+    if bytes.len() > MAX_TEXT_BYTES {
+        return None;
+    }
+    str::from_utf8(bytes).ok().map(str::to_owned)
 }
 
 /// The first items. If there are too many, an unknown one stands for the rest.

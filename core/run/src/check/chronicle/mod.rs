@@ -318,8 +318,10 @@ impl Chronicle {
         let access = &mut self.accesses[index];
         access.end = Some((event, outcome));
         access.ended_at = Some(self.now);
-        let Some(Answer { items, has_held }) = answer(&access.intent).filter(|_| access.is_ok())
-        else {
+        if !access.is_ok() {
+            return;
+        }
+        let Some(Answer { items, has_held }) = answer(&access.intent) else {
             return;
         };
         match &mut access.intent {

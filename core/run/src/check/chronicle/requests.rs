@@ -54,7 +54,11 @@ fn changes(branch: &[RequestOp]) -> Vec<Item> {
 fn stored(put: &PutRequest) -> Item {
     Item {
         key: text(&put.key),
-        value: text(&put.value).filter(|_| !put.ignore_value),
+        value: if put.ignore_value {
+            None
+        } else {
+            text(&put.value)
+        },
         lifetime_us: (put.lease != 0 || put.ignore_lease).then_some(0),
         ..Item::default()
     }

@@ -207,7 +207,11 @@ impl Reported {
             let leaders = leading.iter().map(|(id, (term, _), _)| (*id, *term));
             let what = What::Led {
                 leaders: leaders.collect(),
-                without: text.filter(|_| led_without == Some(true) && when.event > write),
+                without: if led_without == Some(true) && when.event > write {
+                    text
+                } else {
+                    None
+                },
             };
             Moment { when, what }
         });

@@ -465,7 +465,10 @@ fn linearize_reads(mut order: Order, open: &Open<'_>) -> Order {
 /// needed itself. Otherwise the operation need not take effect, or can do so later. Counts the effects
 /// that it tries, and stops after [`MAX_TRIES`].
 fn is_needed(operation: &OpenOperation, order: &Order, open: &Open<'_>, tries: &mut u32) -> bool {
-    let Some(key) = operation.single_key().filter(|_| *tries <= MAX_TRIES) else {
+    if *tries > MAX_TRIES {
+        return true;
+    }
+    let Some(key) = operation.single_key() else {
         return true;
     };
     let span = KeySpan::key(key);

@@ -40,10 +40,10 @@ impl UnansweredPuts {
         let (Some(key), [effect]) = (operation.single_key(), &operation.effects[..]) else {
             return false;
         };
-        let Some(value) = effect
-            .final_value()
-            .filter(|_| self.by_start.len() < MAX_PUTS)
-        else {
+        if self.by_start.len() >= MAX_PUTS {
+            return false;
+        }
+        let Some(value) = effect.final_value() else {
             return false;
         };
         let written = (key.clone(), value.clone());

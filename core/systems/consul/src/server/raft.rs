@@ -292,12 +292,11 @@ impl Server {
         for mut message in messages {
             self.make_vote_plain(&mut message);
             let is_snapshot = message.get_msg_type() == MessageType::MsgSnapshot;
-            let snapshot = self
-                .raft
-                .log()
-                .snapshot_state()
-                .filter(|_| is_snapshot)
-                .cloned();
+            let snapshot = if is_snapshot {
+                self.raft.log().snapshot_state().cloned()
+            } else {
+                None
+            };
             if let Some(to) = NodeId::from_raft(message.to) {
                 effects.send(to, Body::Raft(Box::new(message), snapshot));
             }

@@ -145,7 +145,7 @@ impl Member {
         identity.join_record = Some(JoinRecord {
             joined_at: host.now(),
             predecessor_removed_at,
-            member_id: awaited.filter(|_| is_checked),
+            member_id: if is_checked { awaited } else { None },
         });
         let mut member = Self::boot(identity, config.clock, host);
         if let Some(predecessor) = config.predecessor {

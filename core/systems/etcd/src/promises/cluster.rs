@@ -161,7 +161,10 @@ impl ClusterChecker {
                     let other = log.get(index)?;
                     let is_same =
                         other.entry.ptr_eq(entry) && log.digest(index - 1) == Some(before);
-                    log.digest(index).filter(|_| is_same)
+                    if !is_same {
+                        return None;
+                    }
+                    log.digest(index)
                 })
             });
             let log = &mut self.node_mut(node).log;
@@ -363,7 +366,11 @@ impl ClusterChecker {
             return;
         }
         let is_judged = !clock.is_changed && self.is_newest_leader(observed.term);
-        let since = observed.renewed_leases_at.filter(|_| is_judged);
+        let since = if is_judged {
+            observed.renewed_leases_at
+        } else {
+            None
+        };
         let leader = since.map(|since| LeaseLeader {
             node,
             since: since.max(clock.resumed_at),
@@ -424,7 +431,9 @@ impl ClusterChecker {
             return;
         }
         let lost = observed.log.entry(index + 1).cloned();
-        if let Some(had) = lost.filter(|_| observed.is_leader) {
+        if observed.is_leader
+            && let Some(had) = lost
+        {
             let evidence = describe_overwrite(node, observed.term, index + 1, [Some(&had), None]);
             report.violation(Promise::LeaderAppendOnly, evidence);
         }
@@ -435,7 +444,10 @@ impl ClusterChecker {
             self.node_mut(node).log = log.prefix(index);
             return;
         }
-        let digest = logs.find_map(|log| log.digest(index).filter(|_| agrees(log)));
+        let digest = logs.find_map(|log| {
+            let own = log.digest(index)?;
+            agrees(log).then_some(own)
+        });
         self.node_mut(node).log.reset(index, digest);
     }
 

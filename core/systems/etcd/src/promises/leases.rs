@@ -193,7 +193,9 @@ impl LeaseChecker {
             }
             lease.revoked_by.push((entry.index(), entry.term()));
         }
-        if let Some(leader) = leader.filter(|_| now >= self.next_check) {
+        if now >= self.next_check
+            && let Some(leader) = leader
+        {
             self.check_overdue(leader, now, report);
         }
     }

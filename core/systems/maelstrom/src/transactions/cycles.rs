@@ -90,8 +90,8 @@ pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
     }
     let mut cycle = shortest(&doubled, Dependency::is_anti, |_| true)?;
     for link in &mut cycle {
-        link.from = link.from / 2;
-        link.to = link.to / 2;
+        link.from /= 2;
+        link.to /= 2;
     }
     Some(cycle)
 }

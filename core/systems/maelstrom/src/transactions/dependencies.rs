@@ -38,10 +38,10 @@ impl Analysis<'_> {
                 .links
                 .extend(first.zip(second).map(|(from, to)| Link { from, to, why }));
         };
-        let longest = key
-            .longest_read()
-            .filter(|_| key.is_list)
-            .map_or(&[][..], |read| read.values);
+        let longest = match key.longest_read() {
+            Some(read) if key.is_list => read.values,
+            _ => &[],
+        };
         if key.is_list
             && key
                 .reads

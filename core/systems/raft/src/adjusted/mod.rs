@@ -414,7 +414,7 @@ impl Adjusted {
         let log = self.raft.mut_store();
         log.set_hard_state(state);
         let written = log.write(None, &mut entries, Vec::new(), pool);
-        self.pending_writes = self.pending_writes + 1;
+        self.pending_writes += 1;
         self.pending_snapshots = 0;
         self.follow_configurations(&written);
         Some(written)
@@ -461,7 +461,9 @@ impl Adjusted {
             .flatten()
             .chain(std::iter::repeat(&0));
         for (id, (next, matched)) in (1..).zip(next_index.iter().zip(match_index)) {
-            if let Some(progress) = self.raft.mut_prs().get_mut(id).filter(|_| id != own) {
+            if id != own
+                && let Some(progress) = self.raft.mut_prs().get_mut(id)
+            {
                 progress.next_idx = *next;
                 progress.matched = *matched;
             }
@@ -512,7 +514,10 @@ impl Adjusted {
     /// A leader's nextIndex and matchIndex for a node, which may be the leader itself.
     pub(crate) fn progress(&self, node: NodeId) -> Option<PeerProgress> {
         let leads = self.role() == Role::Leader;
-        let progress = self.raft.prs().get(node.raft_id()).filter(|_| leads)?;
+        if !leads {
+            return None;
+        }
+        let progress = self.raft.prs().get(node.raft_id())?;
         let state = match progress.state {
             raft::ProgressState::Replicate => ProgressState::Replicate,
             _ => ProgressState::Probe,

@@ -23,7 +23,7 @@ impl Server {
         let Proposal { origin, command } = &request.proposal;
         let reads = matches!(command, Command::Get(_));
         let filters = leads && settings.breaks(FilterOnArrival);
-        let known = origin.as_ref().filter(|_| filters);
+        let known = if filters { origin.as_ref() } else { None };
         let response = if let Some(response) =
             known.and_then(|(client, serial)| self.store.response_to(client, *serial))
         {
@@ -85,9 +85,9 @@ impl Server {
         let term = self.raft.log().term_at(index).unwrap_or(0);
         if let Some(request) = self.changed.numbered.remove(&(index, term)) {
             let mut future = self.store.clone();
-            let executed = future
-                .apply(proposal)
-                .filter(|_| future.duplicates() == self.store.duplicates());
+            let result = future.apply(proposal);
+            let is_duplicate = future.duplicates() != self.store.duplicates();
+            let executed = if is_duplicate { None } else { result };
             let response = executed.unwrap_or_else(|| self.present_response(&proposal.command));
             self.respond(&request, response, host);
         }
@@ -140,20 +140,25 @@ impl Server {
         if settings.breaks(ForgetSessions) && log.term_at(index) != log.term_at(index - 1) {
             self.store = self.store.only_keys();
         }
-        if let Some(numbered) = proposal.filter(|_| !self.changed.numbered.is_empty()) {
+        if !self.changed.numbered.is_empty()
+            && let Some(numbered) = proposal
+        {
             self.answer_numbered(index, numbered, host);
         }
         let waiting = self.changed.requests.remove(&index);
-        let Some(request) = waiting.filter(|_| settings.breaks(AnswerByIndex)) else {
+        let Some(request) = waiting else {
             return;
         };
-        match origin.filter(|_| origin == request.proposal.origin.as_ref()) {
+        if !settings.breaks(AnswerByIndex) {
+            return;
+        }
+        match origin {
             // The entry is the request's own, so the response is the usual one, even from a deposed leader.
-            Some((client, serial)) => {
+            Some((client, serial)) if origin == request.proposal.origin.as_ref() => {
                 let caller = self.callers.entry(client.clone());
                 caller.or_insert((*serial, request.program));
             }
-            None => {
+            _ => {
                 let response = self.present_response(&request.proposal.command);
                 self.respond(&request, response, host);
             }

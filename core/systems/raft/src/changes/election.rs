@@ -151,10 +151,11 @@ pub(super) fn on_request_vote(
 
 /// Whether a candidate's last term and index pass every changed comparison; `None` if none is changed.
 fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> Option<bool> {
-    let last_term = raft
-        .log()
-        .term_at(raft.last_index())
-        .filter(|_| !raft.has_lost_last_term());
+    let last_term = if raft.has_lost_last_term() {
+        None
+    } else {
+        raft.log().term_at(raft.last_index())
+    };
     let own = (last_term.unwrap_or(0), raft.last_index());
     let comparisons = [
         (VoteForAnyLog, true),

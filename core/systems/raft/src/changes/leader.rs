@@ -45,7 +45,9 @@ pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u6
         }
     }
     for (follower, kept) in std::mem::take(&mut raft.leftovers.next) {
-        if let Some(progress) = raft.progress(follower).filter(|_| breaks(KeepNextIndex)) {
+        if let Some(progress) = raft.progress(follower)
+            && breaks(KeepNextIndex)
+        {
             raft.set_progress(follower, kept, progress.match_index());
         }
     }

@@ -45,9 +45,12 @@ impl Server {
         }
         let is_within_log = self.raft.commit_index() <= self.raft.last_index()
             && !leader::would_send_beyond_log(&self.raft, &self.machine);
-        let Some(mut decision) = decided.filter(|_| is_within_log) else {
-            self.get_stuck(commit_index, host);
-            return Decision::default();
+        let mut decision = match decided {
+            Some(decision) if is_within_log => decision,
+            _ => {
+                self.get_stuck(commit_index, host);
+                return Decision::default();
+            }
         };
         decision.resets_timer &= !(settings.breaks(KeepTimerOnVote) && asks_for_vote);
         // A deposed leader starts its timer in any case.

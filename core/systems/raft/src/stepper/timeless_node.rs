@@ -128,7 +128,9 @@ impl Stepper {
                 restarts || matches!(input, Input::SnapshotAndRestart(_));
             self.commands.give(input, server, host);
             server.machine.crashes_in_snapshot = false;
-            if let Some(snapshot) = offered.filter(|_| extent(server.raft.log()) != earlier) {
+            if let Some(snapshot) = offered
+                && extent(server.raft.log()) != earlier
+            {
                 history.splice(
                     ..snapshot.entries.len().min(history.len()),
                     snapshot.entries.iter().copied(),

@@ -57,7 +57,11 @@ impl Sentinel {
         }
         Vote {
             is_primary_down: self.is_primary_down() && self.tilt_until_ms.is_none(),
-            leader: self.memory.vote.filter(|_| candidate.is_some()),
+            leader: if candidate.is_some() {
+                self.memory.vote
+            } else {
+                None
+            },
             leader_epoch: self.memory.vote_epoch,
         }
     }
@@ -132,14 +136,18 @@ impl Sentinel {
     ) -> Option<NodeId> {
         let mut votes: BTreeMap<NodeId, usize> = BTreeMap::new();
         for peer in self.peers.values() {
-            if let Some(candidate) = peer.vote.filter(|_| peer.vote_epoch == epoch) {
+            if peer.vote_epoch == epoch
+                && let Some(candidate) = peer.vote
+            {
                 *votes.entry(candidate).or_default() += 1;
             }
         }
         let leading = votes.iter().max_by_key(|(_, count)| **count);
         let favourite = leading.map_or(self.node, |(candidate, _)| *candidate);
         self.vote(epoch, favourite, now_ms, random, effects);
-        if let Some(own) = self.memory.vote.filter(|_| self.memory.vote_epoch == epoch) {
+        if self.memory.vote_epoch == epoch
+            && let Some(own) = self.memory.vote
+        {
             *votes.entry(own).or_default() += 1;
         }
         let needed = self.majority().max(self.memory.settings.quorum);

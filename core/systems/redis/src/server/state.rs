@@ -245,7 +245,11 @@ impl Server {
     /// The time at which the server has to be called before its next tick.
     pub(crate) fn next_deadline(&self) -> Option<u64> {
         let waiting = self.sessions.values().filter_map(Session::deadline);
-        let expiry = self.data.next_expiry().filter(|_| !self.is_replica());
+        let expiry = if self.is_replica() {
+            None
+        } else {
+            self.data.next_expiry()
+        };
         waiting.chain(expiry).min()
     }
 }

@@ -102,10 +102,13 @@ fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
         }
         Step::Redo(number) => {
             let mut lines = cli.history.iter();
-            let line = lines
-                .find(|(known, _)| *known == number)
-                .map(|(_, line)| Rc::clone(line))
-                .filter(|_| number + 1 < cli.lines);
+            let line = if number + 1 < cli.lines {
+                lines
+                    .find(|(known, _)| *known == number)
+                    .map(|(_, line)| Rc::clone(line))
+            } else {
+                None
+            };
             let problem = match line {
                 Some(line) if line[0] != "redo" => {
                     // The history shows what was done again.

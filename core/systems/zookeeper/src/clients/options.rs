@@ -65,9 +65,10 @@ pub(super) fn servers(addresses: &str) -> Result<Vec<NodeId>, String> {
         let (host, port) = address.split_once(':').unwrap_or((address, "2181"));
         let server = port.parse().ok().and_then(address::server_at);
         let is_local = [HOST, "localhost"].contains(&host);
-        server
-            .filter(|_| is_local)
-            .ok_or_else(|| format!("Unable to resolve address: {address}"))
+        match server {
+            Some(node) if is_local => Ok(node),
+            _ => Err(format!("Unable to resolve address: {address}")),
+        }
     };
     addresses.split(',').map(server).collect()
 }

@@ -84,7 +84,10 @@ impl SeenRuns {
         recording: &Recording,
         judge: &Judge,
     ) -> Option<Likeness> {
-        let own = fingerprint(recording, judge).filter(|_| !judge.counted_deeds().is_empty())?;
+        let own = fingerprint(recording, judge)?;
+        if judge.counted_deeds().is_empty() {
+            return None;
+        }
         if let Some(first) = self.whole.get(&own) {
             return Some(match first.sameness(person) {
                 Sameness::Same => Likeness::Repeated(first.line()),

@@ -63,9 +63,11 @@ impl Searched {
     #[must_use]
     pub fn question(changes: RuleChanges, bounds: Bounds) -> SearchProblem {
         let logs = (0..bounds.nodes).map(|row| vec![1; usize::from(row == 0)]);
-        let table = Table::of_logs(logs.collect())
-            .ok()
-            .filter(|_| changes.iter().any(needs_head_start));
+        let table = if changes.iter().any(needs_head_start) {
+            Table::of_logs(logs.collect()).ok()
+        } else {
+            None
+        };
         SearchProblem {
             bounds,
             ..SearchProblem::new(table, changes, None)

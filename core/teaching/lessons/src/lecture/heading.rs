@@ -25,7 +25,10 @@ impl<'a> Heading<'a> {
             // Neither `Elections (2)` nor `Paxos (1990s)` states a time.
             let is_decade = time.len() == 5 && time.ends_with("0s");
             let has_unit = time.contains(char::is_alphabetic) && !is_decade;
-            Some((before.trim(), seconds(time).filter(|_| has_unit)?))
+            if !has_unit {
+                return None;
+            }
+            Some((before.trim(), seconds(time)?))
         };
         let (before, seconds) = timed().unzip();
         let whole = before.unwrap_or(typed);

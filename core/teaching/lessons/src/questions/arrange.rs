@@ -26,9 +26,10 @@ fn fits(question: WhatIf, connected: &ConnectedVoters<'_>) -> bool {
 }
 
 fn own_script(question: WhatIf, connected: &ConnectedVoters<'_>) -> Option<&'static [Step]> {
-    question
-        .script_for_alternatives()
-        .filter(|_| connected.has(Need::HealthyAlternative))
+    if !connected.has(Need::HealthyAlternative) {
+        return None;
+    }
+    question.script_for_alternatives()
 }
 
 /// Something that takes the user one click, but consists of several actions with waits between them.

@@ -254,7 +254,11 @@ impl FaultRecorder {
     fn partition(&mut self, groups: &[Vec<NodeId>]) -> String {
         let named: BTreeSet<&NodeId> = groups.iter().flatten().collect();
         let largest = (0..groups.len()).max_by_key(|place| groups[*place].len());
-        let rest = largest.filter(|_| named.len() == usize::from(self.nodes));
+        let rest = if named.len() == usize::from(self.nodes) {
+            largest
+        } else {
+            None
+        };
         let groups = groups.iter().enumerate().map(|(place, group)| {
             if rest == Some(place) {
                 return "rest".to_owned();

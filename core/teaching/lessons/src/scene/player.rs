@@ -544,7 +544,10 @@ fn messages(entry: &ConsoleEntry) -> String {
 /// The hint for `wait 2s`, which waits for no job.
 fn sleep_instead(entry: &ConsoleEntry) -> Option<String> {
     let time = entry.line.split_whitespace().nth(1)?;
-    let us = notation::parse_time_us(time).filter(|_| entry.exit == Some(FAILED))?;
+    if entry.exit != Some(FAILED) {
+        return None;
+    }
+    let us = notation::parse_time_us(time)?;
     let seconds = us as f64 / 1e6;
     Some(format!(
         "`wait' waits for background jobs; use `sleep {seconds}' to let {time} pass"

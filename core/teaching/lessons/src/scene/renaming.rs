@@ -67,9 +67,10 @@ impl Renaming {
     /// number of the node that granted it.
     fn lease(&self, text: &str) -> Option<(usize, String)> {
         let word = text.split(|sign| !continues_word(sign)).next()?;
-        let id = u64::from_str_radix(word, 16)
-            .ok()
-            .filter(|_| word.len() == 16)?;
+        if word.len() != 16 {
+            return None;
+        }
+        let id = u64::from_str_radix(word, 16).ok()?;
         let [node, 0, _, 0, 0, 0, _, _] = id.to_be_bytes() else {
             return None;
         };

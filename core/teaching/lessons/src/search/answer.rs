@@ -104,15 +104,16 @@ fn about_finding(question: &SearchProblem, finding: &Finding, spelling: Spelling
     let shortest = (finding.moments.len() > 1).then(|| {
         wording!("Within these bounds, this is the shortest of the runs that delay the fewest messages at a time.")
     });
-    let besides = finding
-        .violation
-        .filter(|_| question.goal.is_some())
-        .map(|promise| {
+    let besides = if question.goal.is_some() {
+        finding.violation.map(|promise| {
             wording!(
                 "This run violates {property}.",
                 property = (spelling.property)(promise)
             )
-        });
+        })
+    } else {
+        None
+    };
     besides.into_iter().chain(shortest).collect()
 }
 

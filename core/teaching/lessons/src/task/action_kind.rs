@@ -134,7 +134,13 @@ fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
         | Action::Program {
             input: ProgramAction::Line(words),
             ..
-        } => return means_of_command(words).filter(|_| setup.system_kind() == SystemKind::Redis),
+        } => {
+            return if setup.system_kind() == SystemKind::Redis {
+                means_of_command(words)
+            } else {
+                None
+            };
+        }
         Action::Crash { .. } => ActionKind::Kill,
         Action::Pause { .. }
         | Action::Program {

@@ -41,7 +41,9 @@ pub fn deeds_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
     let mut texts = Vec::new();
     for (index, recorded) in recording.actions.iter().enumerate() {
         let told = teller.tell(recorded);
-        if let Some(told) = told.filter(|_| index >= task.preparation.actions.len()) {
+        if index >= task.preparation.actions.len()
+            && let Some(told) = told
+        {
             if told.extends_last {
                 texts.pop();
             }
@@ -83,7 +85,11 @@ impl Teller {
 
     /// The words for the next action; `None` for what a client does by itself, such as closing a stream.
     pub(super) fn tell(&mut self, recorded: &RecordedAction) -> Option<DeedText> {
-        let last = self.group.last().filter(|_| self.group.len() < MAX_GROUP);
+        let last = if self.group.len() < MAX_GROUP {
+            self.group.last()
+        } else {
+            None
+        };
         let extends_last = last.is_some_and(|before| belong_together(before, recorded));
         if !extends_last {
             self.group.clear();

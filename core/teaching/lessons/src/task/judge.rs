@@ -303,7 +303,9 @@ impl Judge {
             _ => return,
         };
         let waiting = self.open.iter().position(|(open, _)| open == id);
-        if let Some(place) = waiting.filter(|_| outcome.is_some()) {
+        if outcome.is_some()
+            && let Some(place) = waiting
+        {
             let (_, deed) = self.open.remove(place);
             self.deeds[deed].outcome = outcome;
         }

@@ -28,7 +28,11 @@ impl Timing {
         );
         let crashes = (!self.crashes.is_empty())
             .then(|| wording!("Messages that a node has sent before its crash still arrive."));
-        let minimum = self.minimum_us().filter(|_| self.table.has_membership()).map(|us| wording!("The minimum election timeout of §6 is {time}, the shortest timeout of any node that is up at the start.", time = time(us)));
+        let minimum = if self.table.has_membership() {
+            self.minimum_us().map(|us| wording!("The minimum election timeout of §6 is {time}, the shortest timeout of any node that is up at the start.", time = time(us)))
+        } else {
+            None
+        };
         [delays, Some(timers), crashes, minimum]
             .into_iter()
             .flatten()

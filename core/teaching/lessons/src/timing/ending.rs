@@ -95,7 +95,10 @@ pub(super) fn is_shielded(timing: &Timing, frame: &Frame) -> bool {
         .iter()
         .any(|own| own.configuration.voters.len() < frame.nodes.len());
     let is_in_force = has_outsiders && Some(timing.heartbeat_us()) < timing.minimum_us();
-    let Some(leader) = frame.leader().filter(|_| is_in_force) else {
+    if !is_in_force {
+        return false;
+    }
+    let Some(leader) = frame.leader() else {
         return false;
     };
     let is_up = |node| frame.node(node).is_some_and(|own| own.role().is_some());

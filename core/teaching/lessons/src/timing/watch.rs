@@ -78,7 +78,11 @@ impl Watch {
         let last_crash_us = watch.now;
         let mut calm = None;
         let is_quiet_start = timing.crashes.is_empty() && watch.reigns.is_empty();
-        let mut hopeless = obstacle(timing, run.frame()).filter(|_| is_quiet_start);
+        let mut hopeless = if is_quiet_start {
+            obstacle(timing, run.frame())
+        } else {
+            None
+        };
         while watch.has_room(&run, max_elections) && watch.instant(&mut run, Micros::MAX) {
             let frame = run.frame();
             check_timers(timing, frame)?;
@@ -98,10 +102,13 @@ impl Watch {
             if has_tried {
                 hopeless = obstacle(timing, frame);
             }
-            let end = holds
-                .filter(|_| watch.now > watch.unsettled_us + settling_us)
-                .or(hopeless.filter(|_| has_tried))
-                .or_else(|| watch.repetition(timing, frame));
+            let end = if holds.is_some() && watch.now > watch.unsettled_us + settling_us {
+                holds
+            } else if hopeless.is_some() && has_tried {
+                hopeless
+            } else {
+                watch.repetition(timing, frame)
+            };
             if let Some(end) = end {
                 return Ok((watch, hopeless.unwrap_or(end)));
             }

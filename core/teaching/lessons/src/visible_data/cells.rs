@@ -40,7 +40,11 @@ pub fn is_contradicted(frame: &Frame, node: &NodeFrame, entry: &LogEntry) -> boo
 #[must_use]
 pub fn of_users(frame: &Frame) -> Vec<u64> {
     let longest = frame.nodes.iter().max_by_key(|node| node.last_index());
-    let buried = longest.filter(|_| frame.has_kubernetes());
+    let buried = if frame.has_kubernetes() {
+        longest
+    } else {
+        None
+    };
     let entries = buried.into_iter().flat_map(|node| node.newest_entries());
     let own = entries.filter(|entry| {
         let subject = Subject::of_entry(entry);

@@ -32,10 +32,11 @@ impl CaptionFocus {
                         .find(|entry| Subject::of_entry(entry) == *subject)
                 });
                 Some(Self {
-                    index: entries
-                        .map(LogEntry::index)
-                        .max()
-                        .filter(|_| subjects.len() == 1),
+                    index: if subjects.len() == 1 {
+                        entries.map(LogEntry::index).max()
+                    } else {
+                        None
+                    },
                     key: subject.written_key().map(Rc::from),
                 })
             }
@@ -61,9 +62,13 @@ impl CaptionFocus {
             _ => None,
         });
         Self {
-            index: entry
-                .map(LogEntry::index)
-                .or_else(|| rejected(stop).filter(|_| sentence.is_none())),
+            index: entry.map(LogEntry::index).or_else(|| {
+                if sentence.is_none() {
+                    rejected(stop)
+                } else {
+                    None
+                }
+            }),
             key: read.or_else(|| Subject::of_entry(entry?).written_key().map(Rc::from)),
         }
     }
@@ -71,10 +76,10 @@ impl CaptionFocus {
 
 /// The index at which a follower's log does not match, when it says so and when its leader learns of it.
 fn rejected(stop: &Stop) -> Option<u64> {
-    let step = stop
-        .step
-        .as_ref()
-        .filter(|_| stop.highlights[0] == Highlight::Decision)?;
+    let step = stop.step.as_ref()?;
+    if stop.highlights[0] != Highlight::Decision {
+        return None;
+    }
     let received = step.received()?.packet;
     let reply = match received.kind {
         MessageKind::Append => step.reply()?.packet,

@@ -129,12 +129,9 @@ fn disputed_keys(frame: &Frame) -> Vec<Rc<[u8]>> {
             .take_while(|entry| entry.index() >= first)
             .map(Subject::of_entry)
         {
-            keys.extend(
-                subject
-                    .written_key()
-                    .filter(|_| !frame.is_background(&subject))
-                    .map(Rc::from),
-            );
+            if !frame.is_background(&subject) {
+                keys.extend(subject.written_key().map(Rc::from));
+            }
         }
     }
     keys

@@ -55,7 +55,8 @@ fn read_words(named: &mut Named, text: &str) {
                 false
             }
             (_, Ok(index)) if follows_noun => {
-                let start = last_index.replace(index).filter(|_| previous == "to");
+                let earlier = last_index.replace(index);
+                let start = if previous == "to" { earlier } else { None };
                 let between = (start.unwrap_or(index)..index).take(MAX_NAMED_ENTRIES);
                 for each in between.chain([index]) {
                     add(&mut named.indexes, each);

@@ -39,7 +39,9 @@ impl Answered {
         if let Some(first) = panels.first_mut() {
             first.sentences.splice(..0, restarts(self.restarted(asked)));
         }
-        if let Some(last) = panels.last_mut().filter(|_| example.is_told_by_rounds()) {
+        if example.is_told_by_rounds()
+            && let Some(last) = panels.last_mut()
+        {
             last.sentences.extend(ending(asked));
         }
         panels
@@ -63,7 +65,11 @@ impl Answered {
         if beat.passages().start == 0 {
             restarted.extend(self.restarted(asked));
         }
-        let end = ending(asked).filter(|_| beat.passages().end == example.passages().len());
+        let end = if beat.passages().end == example.passages().len() {
+            ending(asked)
+        } else {
+            None
+        };
         Caption {
             terms: Vec::from_iter(example.rounds()[beat.rounds()].iter().map(Round::term)),
             sentences: Vec::from_iter(restarts(restarted).into_iter().chain(told).chain(end)),
@@ -74,9 +80,11 @@ impl Answered {
     fn restarted(&self, asked: Asked) -> Vec<NodeId> {
         let is_down = |node: &NodeId| self.table.row(*node).is_some_and(Row::is_down);
         let nodes = self.table.nodes().filter(is_down);
-        nodes
-            .filter(|_| asked.topic() == TableTopic::Survival)
-            .collect()
+        if asked.topic() == TableTopic::Survival {
+            nodes.collect()
+        } else {
+            Default::default()
+        }
     }
 }
 

@@ -234,7 +234,9 @@ impl Vote {
         if fields.term < own.term {
             return reasons;
         }
-        if let Some(vote) = own.vote.filter(|_| fields.term == own.term) {
+        if fields.term == own.term
+            && let Some(vote) = own.vote
+        {
             let rule =
                 wording!("A node votes for one candidate in a term, and may repeat that vote.");
             let relation = if vote == from { '=' } else { '≠' };

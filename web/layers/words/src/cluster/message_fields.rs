@@ -35,8 +35,11 @@ pub fn of(system: SystemKind, message: &RaftMessage) -> Option<Fields> {
             is_refusal: packet.reject,
         });
     }
+    if packet.label != 0 {
+        return None;
+    }
     Some(Fields {
-        name: name(packet.kind).filter(|_| packet.label == 0)?,
+        name: name(packet.kind)?,
         fields: fields(system, message),
         is_refusal: packet.reject,
     })

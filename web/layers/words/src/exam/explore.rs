@@ -47,9 +47,11 @@ impl ToldAnswer {
         Self {
             caveats: answer.caveats.iter().map(told).collect(),
             is_violation: finding.is_some_and(|found| found.violation.is_some()),
-            lesson: finding
-                .filter(|_| panels.len() > 1)
-                .map(|found| lesson(found, searched.question.changes, &headline, &panels)),
+            lesson: if panels.len() > 1 {
+                finding.map(|found| lesson(found, searched.question.changes, &headline, &panels))
+            } else {
+                None
+            },
             panels: panels.into(),
             headline,
         }

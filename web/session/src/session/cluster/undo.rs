@@ -80,7 +80,11 @@ impl Session {
             let last = self.recording().actions.last();
             // A line such as `show` starts a branch without any action.
             let is_new = begun.counts.0 == counts.0 || last.is_some_and(|it| it.at == self.end());
-            let named = last.filter(|_| is_new).map(|it| Undoable::of(&it.action));
+            let named = if is_new {
+                last.map(|it| Undoable::of(&it.action))
+            } else {
+                None
+            };
             let kind = begun.kind.or(named).unwrap_or(Undoable::Other);
             self.undo.earlier.push(kind, begun.before);
             let replaced = self.undo.later.pop(self.lesson_pause());

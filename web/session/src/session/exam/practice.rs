@@ -82,7 +82,10 @@ fn play_exercise(mut exercise: Exercise, form: LessonForm) -> Vec<ExamEffect> {
 }
 
 fn check(mut exercise: Exercise, page: PageView) -> Vec<ExamEffect> {
-    let Some(answer) = exercise.answer().filter(|_| exercise.feedback.is_none()) else {
+    if exercise.feedback.is_some() {
+        return Vec::new();
+    }
+    let Some(answer) = exercise.answer() else {
         return Vec::new();
     };
     let feedback = exercise.question.judge(&answer);

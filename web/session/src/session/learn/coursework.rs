@@ -190,7 +190,7 @@ impl Coursework {
         };
         let was_passed = scene.arrived || scene.pause().position.events < shown;
         let is_next = |pause: &Pause| pause.run == scene.run && pause.position.events > shown;
-        if let Some(next) = scene.pauses.iter().position(is_next).filter(|_| was_passed) {
+        if was_passed && let Some(next) = scene.pauses.iter().position(is_next) {
             self.aim_at(next);
         }
     }
@@ -279,7 +279,10 @@ impl Coursework {
         }
         let was_solved = task.judge.solved().is_some();
         task.judge.observe(branches.run());
-        let solved = task.judge.solved().filter(|_| !was_solved)?;
+        if was_solved {
+            return None;
+        }
+        let solved = task.judge.solved()?;
         if let (TaskSource::BuiltIn(built_in), TaskOwner::User) = (&*task.source, task.owner) {
             self.advances.push(Advance::Solved(built_in));
         }

@@ -131,7 +131,11 @@ impl Session {
             arrived: false,
             furthest: None,
             // The link to a lesson would open it with its own seed.
-            fragment: source.to_fragment().filter(|_| asked.is_none()),
+            fragment: if asked.is_none() {
+                source.to_fragment()
+            } else {
+                None
+            },
             source,
             guesses: Rc::default(),
             pace: Rc::new(Pace::of(self.run().trace(), self.setup())),

@@ -64,9 +64,11 @@ impl LessonView {
             .pauses
             .iter()
             .rfind(|pause| pause.run == run && pause.step < step);
-        let step_start = earlier
-            .filter(|_| self.is_for_beginners() && !self.left)
-            .map(|pause| pause.position);
+        let step_start = if self.is_for_beginners() && !self.left {
+            earlier.map(|pause| pause.position)
+        } else {
+            None
+        };
         step_start
             .unwrap_or_else(|| self.played.start_of(run))
             .events

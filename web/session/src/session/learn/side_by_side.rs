@@ -159,9 +159,11 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
         .iter()
         .map(|node| {
             // A majority has it in their logs before the first one applies it.
-            let newest = leader
-                .filter(|leader| node.commit < leader.commit && node.synced >= leader.commit)
-                .filter(|_| node.role().is_some());
+            let newest = if node.role().is_some() {
+                leader.filter(|leader| node.commit < leader.commit && node.synced >= leader.commit)
+            } else {
+                None
+            };
             LaneNode {
                 node: node.node,
                 state: DisplayState::of(node),

@@ -92,7 +92,11 @@ impl Store {
             .works
             .iter()
             .rfind(|work| work.is_on(&open.assignment.title));
-        let begun = latest.filter(|_| open.author == Author::Unknown);
+        let begun = if open.author == Author::Unknown {
+            latest
+        } else {
+            None
+        };
         // The teacher may have corrected the text or added a part since.
         if let Some(renewed) =
             begun.and_then(|work| Work::new(&open.assignment, work.student(), browser::epoch_ms()))

@@ -139,7 +139,11 @@ impl RunCopies {
     }
 
     fn store(&self, shot: &Shot) -> &Store {
-        let lesson = self.lesson.as_ref().filter(|_| shot.pause.is_some());
+        let lesson = if shot.pause.is_some() {
+            self.lesson.as_ref()
+        } else {
+            None
+        };
         lesson.unwrap_or(&self.run)
     }
 }

@@ -79,7 +79,9 @@ impl Store {
             self.moment_fragment(session)
         };
         self.0.exceeds_link.set(fragment.is_none());
-        if let Some(fragment) = fragment.filter(|_| !session.origin.has_real_data()) {
+        if !session.origin.has_real_data()
+            && let Some(fragment) = fragment
+        {
             self.0
                 .address_bar
                 .set(view.address_of(&fragment, view.page));

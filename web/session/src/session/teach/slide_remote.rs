@@ -40,7 +40,10 @@ impl View {
     pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
         let scene = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
         let is_there = self.throttled.frame.events == scene.pauses[scene.current].position.events;
-        scene.charts[scene.current].clone().filter(|_| is_there)
+        if !is_there {
+            return None;
+        }
+        scene.charts[scene.current].clone()
     }
 
     /// Where *Next* leads.

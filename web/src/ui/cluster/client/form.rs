@@ -174,7 +174,9 @@ fn Field(
             let focused = element
                 .cast::<HtmlInputElement>()
                 .filter(|field| field.matches(":focus") == Ok(true));
-            if let Some(field) = focused.filter(|_| proposal.is_some()) {
+            if proposal.is_some()
+                && let Some(field) = focused
+            {
                 field.select();
             }
         },
@@ -222,7 +224,7 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
         move || drop(listeners)
     });
     use_effect_with((form.clone(), is_requested), move |(element, is_wanted)| {
-        if let Some(opened) = element.cast::<Element>().filter(|_| *is_wanted) {
+        if *is_wanted && let Some(opened) = element.cast::<Element>() {
             // On a touch screen, the keyboard would cover the picture even for a read.
             focus(
                 &opened,

@@ -83,11 +83,14 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             <li class="outcome latest" aria-current="step" data-testid="outcome">{ explained(told) }</li>
         }
     });
-    let latest = shown
-        .iter()
-        .flat_map(|story| &story.lines)
-        .max_by_key(|line| line.event)
-        .filter(|_| ending.is_none());
+    let latest = if ending.is_none() {
+        shown
+            .iter()
+            .flat_map(|story| &story.lines)
+            .max_by_key(|line| line.event)
+    } else {
+        None
+    };
     // The list has to scroll again whenever its room changes, which the rule below it often does.
     let height = use_size(&list).height;
     use_effect_with(

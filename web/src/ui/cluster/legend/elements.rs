@@ -194,7 +194,9 @@ pub(super) fn shows(element: &Element, mark: Mark) -> bool {
 
 /// An example of a mark on the screen: a shape if there is one, or else a word.
 pub(super) fn element_of(mark: Mark, system: SystemKind) -> Option<Element> {
-    mark.holds_in(system).then_some(())?;
+    if !mark.holds_in(system) {
+        return None;
+    }
     let selector = SELECTORS.iter().find(|(known, _)| *known == mark);
     let shapes = selector
         .map(|(_, own)| visible(&format!("{PLACES} :is({own})")))

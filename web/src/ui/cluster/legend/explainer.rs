@@ -198,7 +198,7 @@ impl State {
             if *state.open.borrow() != next {
                 state.show(None);
                 state.after(REST_MS - LEAVE_MS, |later| {
-                    later.show(next.filter(|_| !has_open_menu()));
+                    later.show(if has_open_menu() { None } else { next });
                 });
             }
         });

@@ -17,7 +17,7 @@ pub(crate) fn message_card(
     own_type: Option<&str>,
 ) -> Html {
     let system = view.setup.system_kind();
-    let of_raft = whole.filter(|_| system.has_raft_log());
+    let of_raft = if system.has_raft_log() { whole } else { None };
     let in_paper = of_raft.and_then(|message| words::message_fields::of(system, &message));
     let name = match (own_type, &in_paper) {
         (Some(own_type), _) => words::views::same_messages(own_type, 1),
@@ -49,7 +49,11 @@ pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
     let is_program = view.setup.system_kind() == SystemKind::Maelstrom;
     let (own_type, line) = store.query(|session| {
         (
-            session.message_type(sent).filter(|_| is_program),
+            if is_program {
+                session.message_type(sent)
+            } else {
+                None
+            },
             session.message_line(sent),
         )
     });

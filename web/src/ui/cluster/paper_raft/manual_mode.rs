@@ -13,7 +13,10 @@ pub(crate) fn ManualMode() -> Html {
     let store = use_store();
     let told = use_view(|view| {
         let is_free = view.throttled.lesson.is_none();
-        words::paper::manual_mode(view.frame.raft_settings()).filter(|_| is_free)
+        if !is_free {
+            return None;
+        }
+        words::paper::manual_mode(view.frame.raft_settings())
     });
     let may_leave = use_view(|view| view.allows("set"));
     let Some(told) = told else {

@@ -89,10 +89,10 @@ pub(super) fn Story() -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
     let explained = use_view(|view| {
-        view.throttled
-            .explanation
-            .clone()
-            .filter(|_| has_story(view))
+        if !has_story(view) {
+            return None;
+        }
+        view.throttled.explanation.clone()
     });
     let key = explained.as_ref().map(|explanation| explanation.at.event);
     let queried = use_memo(key, |key| key.and_then(|_| store.query(Session::story)));

@@ -38,11 +38,10 @@ impl<'a> Explained<'a> {
         {
             return latest();
         }
-        insight
-            .subject
-            .as_deref()
-            .filter(|_| !insight.shows_table)
-            .map(Self::Stop)
+        if insight.shows_table {
+            return None;
+        }
+        insight.subject.as_deref().map(Self::Stop)
     }
 
     pub(super) fn step(&self) -> Option<&'a RaftStep> {
@@ -55,12 +54,13 @@ impl<'a> Explained<'a> {
 
 /// Why the node has done what the caption says.
 pub(super) fn reasoning(view: &View, insight: &Insight) -> Option<Reasoning> {
-    Some(
-        match Explained::of(view, insight).filter(|_| !is_question_open(view))? {
-            Explained::Stop(stop) => explain_stop(stop, &view.setup),
-            Explained::Step(step) => explain(step, &view.setup),
-        },
-    )
+    if is_question_open(view) {
+        return None;
+    }
+    Some(match Explained::of(view, insight)? {
+        Explained::Stop(stop) => explain_stop(stop, &view.setup),
+        Explained::Step(step) => explain(step, &view.setup),
+    })
 }
 
 /// Whether the sentence about a stop's step of Raft says what matters, in the terms of the Logs view.
@@ -84,10 +84,10 @@ fn is_told_by_step(stop: &Stop) -> bool {
 /// The latest step, unless the narrator has something later to tell.
 pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
     let throttled = &view.throttled;
-    let step = throttled
-        .step
-        .as_ref()
-        .filter(|_| view.outcome().is_none() && view.phase().is_none())?;
+    let step = throttled.step.as_ref()?;
+    if view.outcome().is_some() || view.phase().is_some() {
+        return None;
+    }
     let caption = throttled.caption.as_deref();
     let has_just_ended = step.events.end == throttled.frame.events && step.at == throttled.now;
     let is_overtaken = caption.is_some_and(|caption| {
@@ -99,7 +99,10 @@ pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
 /// The sentence about the present step in the Logs view, or else about the present stop.
 pub(crate) fn rule_caption(view: &View) -> Option<Phrase> {
     let is_worded = view.picture == Picture::Logs && view.stop().is_none_or(is_told_by_step);
-    let Some(step) = present_step(view).filter(|_| is_worded) else {
+    if !is_worded {
+        return view.stop_caption();
+    }
+    let Some(step) = present_step(view) else {
         return view.stop_caption();
     };
     let caption = view.throttled.caption.as_deref();

@@ -105,7 +105,11 @@ pub(crate) fn RuleLine() -> Html {
     let line = use_node_ref();
     let inputs = use_view(|view| {
         let has_room = has_rule_line(view) && !is_question_open(view);
-        let step = present_step(view).filter(|_| has_room).cloned().map(PtrEq);
+        let step = if has_room {
+            present_step(view).cloned().map(PtrEq)
+        } else {
+            None
+        };
         let stop = (!view.playing).then(|| PtrEq(view.throttled.insight.clone()));
         (has_room, step, stop, view.phase().cloned(), view.language)
     });

@@ -67,13 +67,17 @@ pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Ht
         },
         None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },
     };
-    let step = Explained::of(view, insight)
-        .and_then(|explained| explained.step())
-        .filter(|_| reasoning.is_some() && deciding != Some(Rule::OwnTerm));
+    let step = if reasoning.is_some() && deciding != Some(Rule::OwnTerm) {
+        Explained::of(view, insight).and_then(|explained| explained.step())
+    } else {
+        None
+    };
     // Beside the panel, the caption already says what the step is about.
-    let title = reasoning
-        .filter(|_| is_open)
-        .map(|known| known.title.text());
+    let title = if is_open {
+        reasoning.map(|known| known.title.text())
+    } else {
+        None
+    };
     html! {
         <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
             <p class="part">{ story_lines::rule() }if let Some(title) = title { { " · " }{ title } }</p>

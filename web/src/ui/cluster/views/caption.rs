@@ -41,10 +41,10 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let announcement = use_view(announcement);
     let has_answer = use_answer().is_some();
     let leader = use_view(|view| {
-        view.frame
-            .leader()
-            .map(|own| own.node)
-            .filter(|_| view.seen_by().is_none())
+        if view.seen_by().is_some() {
+            return None;
+        }
+        view.frame.leader().map(|own| own.node)
     });
     let told = use_view(current_caption);
     let store = use_store();

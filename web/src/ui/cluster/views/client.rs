@@ -180,8 +180,10 @@ fn empty_promise(view: &View, node: NodeId) -> Option<(ClientStatus, Option<Read
         .frame
         .exchanges()
         .iter()
-        .rfind(|own| own.node == node)
-        .filter(|_| view.setup.system_kind() == SystemKind::Redis)?;
+        .rfind(|own| own.node == node)?;
+    if view.setup.system_kind() != SystemKind::Redis {
+        return None;
+    }
     let (Asked::Write(value), Told::Ok) = (&last.asked, &last.told) else {
         return None;
     };
@@ -244,12 +246,12 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
         .requests
         .iter()
         .filter(|(id, request)| request.node == node && is_workload(id) == workload);
-    if let Some(status) = program_status(view, node).filter(|_| !workload) {
-        let last = view
-            .replies
-            .iter()
-            .rfind(|reply| reply.node == node)
-            .filter(|_| status == ClientStatus::Answered);
+    if !workload && let Some(status) = program_status(view, node) {
+        let last = if status == ClientStatus::Answered {
+            view.replies.iter().rfind(|reply| reply.node == node)
+        } else {
+            None
+        };
         return Some((
             status,
             last.and_then(|reply| reply.read.clone())
@@ -272,7 +274,10 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
             let Some(reply) =
                 reply.filter(|own| workload || !own.ok || !has_acted_since_answer(view, node))
             else {
-                let stream = view.frame.stream_use(node).filter(|_| !workload)?;
+                if workload {
+                    return None;
+                }
+                let stream = view.frame.stream_use(node)?;
                 return Some((ClientStatus::Streams(stream), None));
             };
             let status = if reply.ok {

@@ -41,7 +41,11 @@ pub(crate) fn figure_svg(figure: &Figure, columns: usize, size: Option<Size>, la
     let height = TOP + PITCH * figure.rows.len() as f64 + 4.0;
     let rows = figure.rows.iter().enumerate().map(|(place, row)| {
         let y = TOP + PITCH * (place as f64 + 0.5);
-        let ballot = row.ballot.filter(|_| has_ballots).map(draw_ballot);
+        let ballot = if has_ballots {
+            row.ballot.map(draw_ballot)
+        } else {
+            None
+        };
         html! { <g transform={format!("translate(0 {y})")}>{ grid.row(row) }{ ballot }</g> }
     });
     let content = html! { <>{ grid.indexes() }<g font-size="26">{ for rows }</g></> };
@@ -144,7 +148,8 @@ impl Grid {
             None => html! { <text x={px(LEFT + PITCH / 2.0)} dy="0.36em">{ "?" }</text> },
         };
         let folds = self.shown.windows(2).filter_map(|pair| {
-            let before = pair[0].filter(|_| pair[1].is_none())?;
+            let before = pair[0]?;
+if pair[1].is_some() { return None; }
             row.entry(before)?;
             Some(html! { <text x={px(self.place(before)?.middle().x + PITCH)} dy="0.36em">{ "⋯" }</text> })
         });

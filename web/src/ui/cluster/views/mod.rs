@@ -151,9 +151,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         && !inert
         && chart.is_none()
         && voted.is_none();
-    let message = pointed_at
-        .filter(|_| menu.is_none() && seen_by.is_none())
-        .and_then(|sent| sent_message(&store, sent));
+    let message = if menu.is_none() && seen_by.is_none() {
+        pointed_at.and_then(|sent| sent_message(&store, sent))
+    } else {
+        None
+    };
     let selected = match menu.map(|open| open.target) {
         Some(MenuTarget::Message(sent)) => Some(sent),
         _ => *pointed_at,
@@ -171,11 +173,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
                 data-picture={shown.name()} ref={picture.clone()} {inert}
                 onpointerleave={on_point.reform(|_| None)}>
-                if let Some(experiment) = chart.filter(|_| is_drawn) {
+                if is_drawn && let Some(experiment) = chart {
                     <ExperimentChart {experiment} {size} />
-                } else if let Some(figure) = voted.filter(|_| is_drawn) {
+                } else if is_drawn && let Some(figure) = voted {
                     { figure.draw(size) }
-                } else if let Some(node) = seen_by.filter(|_| is_drawn) {
+                } else if is_drawn && let Some(node) = seen_by {
                     <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
                     <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
                         { texts::knowledge::reveal(node).text() }<span aria-hidden="true">{ " ✕" }</span>

@@ -48,7 +48,7 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
                 if let Some(onclick) = to_settings {
                     <button type="button" data-testid="chart-settings" {onclick}>{ texts::experiment::settings() }</button>
                 } else {
-                    { for pictures_of(system).filter(|_| props.is_offered).map(button) }
+                    if props.is_offered { { for pictures_of(system).map(button) } }
                 }
             </div>
             if props.is_offered {

@@ -26,9 +26,12 @@ pub(crate) fn AskElsewhere() -> Html {
             view.language,
         )
     });
-    let Some(question) = answered.filter(|_| !browser::is_served_live()) else {
+    let Some(question) = answered else {
         return html! {};
     };
+    if browser::is_served_live() {
+        return html! {};
+    }
     let button = |system: SystemKind| {
         html! {
             <button type="button" data-testid={format!("ask-{}", system.id())}

@@ -90,7 +90,7 @@ pub(crate) fn ExplorePage() -> Html {
             </form>
             <div class="explore-result">
                 <div role="status" data-testid="explore-answer">{ status(attempt, Option::as_ref(&answer)) }</div>
-                if let (true, Ok(running)) = (is_running, question) { <Running question={running} {on_end} /> }
+                if is_running && let Ok(running) = question { <Running question={running} {on_end} /> }
                 if let Some(shown) = &*answer { { finding(&store, shown) } }
             </div>
         </Hub>

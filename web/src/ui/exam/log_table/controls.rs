@@ -87,7 +87,7 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
                     disabled={obstacle.is_some() || draft.error.is_some()} onclick={store.on_click(TableCommand::Start)}>
                     { log_table::start() }
                 </button>
-                if let Some(node) = draft.receiver().filter(|_| obstacle.is_none() && draft.error.is_none()) {
+                if obstacle.is_none() && draft.error.is_none() && let Some(node) = draft.receiver() {
                     <Button test_id="hand-from-table" label={paper::hand()} onclick={store.on_click(TableCommand::Hand(node))} />
                 }
                 <Dropdown test_id="table-variants" label={log_table::variants()}>

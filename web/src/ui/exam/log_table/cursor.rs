@@ -135,7 +135,10 @@ impl Cursor {
             "Backspace" | "Delete" => (self, deletion(self)),
             "?" => (self.at(1), Some(self.toggle_unknown(table))),
             _ => {
-                let term = key.parse().ok().filter(|_| self.place > 0)?;
+                if self.place == 0 {
+                    return None;
+                }
+                let term = key.parse().ok()?;
                 let edited = self.set_term(table, term);
                 (
                     self.at(self.place + usize::from(edited.is_ok())),

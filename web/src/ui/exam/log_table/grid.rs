@@ -124,7 +124,9 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     let wanted = Rc::clone(&follows);
     let cursor = props.cursor;
     use_effect(move || {
-        if let Some(cursor) = cursor.filter(|_| wanted.take()) {
+        if let Some(cursor) = cursor
+            && wanted.take()
+        {
             browser::focus_named(&cursor.test_id());
         }
     });
@@ -267,7 +269,11 @@ fn compacted(draft: &TableDraft, row: &FigureRow, figure: &Figure) -> Vec<Html> 
             node: row.node,
             index,
         };
-        let term = table.term_at(cell).filter(|_| !table.is_guessed(cell));
+        let term = if table.is_guessed(cell) {
+            None
+        } else {
+            table.term_at(cell)
+        };
         html! { <span class="slot compacted" title={log_table::snapshot()}><i>{ term }</i></span> }
     };
     shown_indexes(figure)

@@ -27,9 +27,11 @@ pub(crate) fn TableTile(props: &DraftProps) -> Html {
     });
     // The first table is only a placeholder here, so that typing or pasting replaces it.
     let is_own = draft.can_undo() || draft.text != FIRST_TABLE;
-    let focus = draft
-        .focus()
-        .filter(|_| is_own && draft.error.is_none() && !Timing::is_meant_by(&draft.text));
+    let focus = if is_own && draft.error.is_none() && !Timing::is_meant_by(&draft.text) {
+        draft.focus()
+    } else {
+        None
+    };
     let figure = Figure::of(&draft.answered, |_| false, focus.and_then(Asked::cell));
     html! {
         <Tile title={exam::tables()} note={exam::tables_note()}>

@@ -105,7 +105,7 @@ impl Tools<'_> {
                 outgoing: named(old),
                 learners: Vec::new(),
             };
-            table.with_configuration(cell.index, term, Some(read).filter(|_| !typed.is_empty()))
+            table.with_configuration(cell.index, term, (!typed.is_empty()).then_some(read))
         });
         html! {
             <label>

@@ -152,7 +152,7 @@ impl Controls<'_> {
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
             let pressed = keys.iter().find(|(key, _)| *key == event.key());
-            if let Some((_, edited)) = pressed.filter(|_| !has_modifier) {
+            if !has_modifier && let Some((_, edited)) = pressed {
                 event.prevent_default();
                 enter.emit(Some(Value::Log(edited.clone())));
             }

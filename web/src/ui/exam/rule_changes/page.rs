@@ -43,7 +43,11 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
         (verdict(mistake.harm()), log_table::cover())
     };
     let toggle = Callback::from(move |_: MouseEvent| covers.set(!is_covered));
-    let story = remembered.as_ref().as_ref().filter(|_| !is_covered);
+    let story = if is_covered {
+        None
+    } else {
+        remembered.as_ref().as_ref()
+    };
     // In a single column, the page is far above the button that has chosen the change.
     use_effect_with(mistake, |_| {
         if browser::is_single_column() {
@@ -59,7 +63,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                 <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>
                 <p class="table-headline" data-testid="verdict" role="status">{ phrase_html(&headline) }</p>
                 if story.is_none() { <p>{ description(mistake) }</p> }
-                if let Some(text) = conditions(mistake).filter(|_| !is_covered) { <p data-testid="conditions">{ text.text() }</p> }
+                if !is_covered && let Some(text) = conditions(mistake) { <p data-testid="conditions">{ text.text() }</p> }
                 if let Some(told) = story { <p>{ size(&told.runs.script).text() }</p> }
                 if !mistake.reports().is_empty() {
                     <p class="reports" data-testid="reports">
@@ -77,7 +81,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                     { outcome("with-rule", rule_changes::with_rule(), correct) }
                 </div>
             }
-            if let Some(text) = safety(mistake).filter(|_| !is_covered) { <p data-testid="searched">{ text.text() }</p> }
+            if !is_covered && let Some(text) = safety(mistake) { <p data-testid="searched">{ text.text() }</p> }
             { buttons(&store, mistake) }
         </section>
     }

@@ -93,9 +93,10 @@ pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -
             .steps
             .iter()
             .find(|step| (step.node, step.kind) == (node, StepKind::Crashes) && step.event < end);
-        let right = crash
-            .filter(|_| role != "down")
-            .map_or(width, |step| columns.x(step.event));
+        let right = match crash {
+            Some(step) if role != "down" => columns.x(step.event),
+            _ => width,
+        };
         path(format!("lane {role}"), format!("M{x} {}H{right}", y(node)))
     };
     for (node, row) in table.nodes().zip(table.rows()) {

@@ -195,7 +195,10 @@ impl Pointing {
             .filter(|at| self.spot(Some(*at)).is_some())
             .or_else(|| self.middle());
         let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key();
-        let Some((line, rank)) = from.filter(|_| !has_modifier) else {
+        if has_modifier {
+            return;
+        }
+        let Some((line, rank)) = from else {
             return;
         };
         let lines = &self.drawing.spots;

@@ -79,7 +79,9 @@ fn a_time_opens_its_own_trial() {
             .into_iter()
             .flat_map(|(_, cells)| cells)
         {
-            if let Some(trial) = cell.trial.filter(|_| cell.text.ends_with("ms")) {
+            if cell.text.ends_with("ms")
+                && let Some(trial) = cell.trial
+            {
                 match results.all[trial.series]
                     .series
                     .open(trial.number)

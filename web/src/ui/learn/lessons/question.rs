@@ -20,10 +20,11 @@ pub(crate) fn LessonQuestion(props: &LessonQuestionProps) -> Html {
     let scene = &props.scene;
     let pause = scene.pauses[scene.current];
     let step = &scene.played.steps[pause.step];
-    let question = step
-        .question
-        .as_ref()
-        .filter(|_| (scene.arrived || pause.answered) && !scene.left);
+    let question = if (scene.arrived || pause.answered) && !scene.left {
+        step.question.as_ref()
+    } else {
+        None
+    };
     let guess = scene.guesses.get(&pause.step).copied();
     question.map_or_else(Html::default, |question| {
         html! {
@@ -59,11 +60,11 @@ pub(crate) fn question_html(
         } else {
             ""
         };
-        let reason = question
-            .reasons
-            .get(index)
-            .and_then(Option::as_ref)
-            .filter(|_| answered && is_guess && !is_right);
+        let reason = if answered && is_guess && !is_right {
+            question.reasons.get(index).and_then(Option::as_ref)
+        } else {
+            None
+        };
         html! {
             <li key={index}>
                 <button type="button" data-testid={format!("answer-{}", index + 1)} {onclick} disabled={answered}

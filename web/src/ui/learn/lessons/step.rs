@@ -45,7 +45,11 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let step = &scene.played.steps[pause.step];
     let is_at_end = scene.arrived && scene.current + 1 == scene.pauses.len();
     let progress = use_view(|view| Rc::clone(&view.progress));
-    let lesson = scene.lesson.filter(|_| is_at_end).map(Item::Lesson);
+    let lesson = if is_at_end {
+        scene.lesson.map(Item::Lesson)
+    } else {
+        None
+    };
     let next = lesson.and_then(|lesson| lesson.following().next());
     // The answer is known once the run has shown it.
     let answered = pause.answered && scene.arrived;
@@ -54,7 +58,11 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
         Some(question) if pause.answered => &question.reveal,
         _ => &step.part,
     };
-    let shown_question = question.filter(|_| pause.answered || scene.arrived);
+    let shown_question = if pause.answered || scene.arrived {
+        question
+    } else {
+        None
+    };
     let guess = scene.guesses.get(&pause.step).copied();
     let point = use_view(answers_point);
     let mut explanation = if answered { part } else { &step.part }.text.clone();
@@ -81,14 +89,19 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     } else {
         (None, asked)
     };
-    let remember = scene.played.remember.as_ref().filter(|_| is_at_end);
+    let remember = if is_at_end {
+        scene.played.remember.as_ref()
+    } else {
+        None
+    };
     let is_wrong = answered && guess.is_some() && guess != question.map(|asked| asked.right);
-    let comes_back = scene.lesson.filter(|_| is_wrong).is_some_and(|lesson| {
-        progress.comes_back(QuizQuestion {
-            lesson,
-            step: pause.step,
-        })
-    });
+    let comes_back = is_wrong
+        && scene.lesson.is_some_and(|lesson| {
+            progress.comes_back(QuizQuestion {
+                lesson,
+                step: pause.step,
+            })
+        });
     let panel = use_lost_focus();
     let body = use_fitted_text();
     let rules = use_rules_on_request();
@@ -154,9 +167,9 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
     };
     let command = |entry: &Rc<ConsoleEntry>| {
         let asked = before.entries.iter().find(|before| before.id == entry.id);
-        match asked.filter(|_| !ended) {
-            Some(asked) => command_html(asked, true),
-            None => command_html(entry, ended),
+        match asked {
+            Some(asked) if !ended => command_html(asked, true),
+            _ => command_html(entry, ended),
         }
     };
     let line = last.line.lines().next().unwrap_or_default();

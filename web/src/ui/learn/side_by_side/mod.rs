@@ -74,7 +74,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let main = use_lost_focus();
     let columns = columns(&played.lanes);
     let intro = played.lanes.first().map(|lane| &lane.intro[..]);
-    let answer = columns.last().filter(|_| !*is_covered);
+    let answer = if *is_covered { None } else { columns.last() };
     let (question, notes) = intro.and_then(<[_]>::split_first).unzip();
     // A table that consists of verdicts opens with its first column, which the style sheet leaves uncovered.
     let first_covered = (1..columns.len()).find(|place| columns[*place].is_verdict());
@@ -97,7 +97,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
         <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side"
             data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
             <h2>{ question.map(text_html) }</h2>
-            if let Some(class) = class.as_ref().filter(|_| is_voting) {
+            if is_voting && let Some(class) = class.as_ref() {
                 <p class="asked">{ systems_question(class, &systems) }</p>
             } else {
                 <p>{ for notes.unwrap_or_default().iter().map(text_html) }</p>
@@ -153,10 +153,11 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
     let lecture = store.clone();
     let uncover = use_callback((), move |(), ()| {
         let view = store.view();
-        let class = view
-            .class
-            .report()
-            .filter(|_| view.page == PageView::Presenting);
+        let class = if view.page == PageView::Presenting {
+            view.class.report()
+        } else {
+            None
+        };
         if class.is_some_and(|class| votes_on_systems(class)) {
             store.order(&ClassOrder::CloseVote);
         } else {

@@ -160,9 +160,8 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
     let store = store.clone();
     let onclick = move |event: MouseEvent| {
         // A double click for the last hint must not give the solution away.
-        if let Some(learn) = command
-            .clone()
-            .filter(|_| shown < all || event.detail() <= 1)
+        if let Some(learn) = command.clone()
+            && (shown < all || event.detail() <= 1)
         {
             store.send(learn.into());
         }

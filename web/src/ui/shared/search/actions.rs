@@ -217,10 +217,10 @@ fn on_cluster(name: &str, store: &Store) -> Planned<SessionCommand> {
             .ok_or(Unfit),
         "restart-nodes" => {
             let is_needed = view.throttled.questions.contains(&WhatIf::Restart);
-            NodeId::new(1)
-                .filter(|_| is_needed)
-                .map(line("restart all"))
-                .ok_or(Needless)
+            if !is_needed {
+                return Err(Needless);
+            }
+            NodeId::new(1).map(line("restart all")).ok_or(Needless)
         }
         "pause-leader" => {
             let leader = frame.leader().ok_or(NoLeader)?;
@@ -232,8 +232,10 @@ fn on_cluster(name: &str, store: &Store) -> Planned<SessionCommand> {
         "resume-nodes" => find(|state| matches!(state, NodeState::Paused(_)))
             .map(line("resume all"))
             .ok_or(Needless),
-        "partition" => cut_or_heal(&view).filter(|_| !is_cut(frame)).ok_or(Unfit),
-        "heal" => cut_or_heal(&view).filter(|_| is_cut(frame)).ok_or(Needless),
+        "partition" if is_cut(frame) => Err(Unfit),
+        "partition" => cut_or_heal(&view).ok_or(Unfit),
+        "heal" if !is_cut(frame) => Err(Needless),
+        "heal" => cut_or_heal(&view).ok_or(Needless),
         "write" | "step-through" | "questions" if is_mesh(&view) => Err(OtherSystem),
         "write" => write_value(store).ok_or(Unfit),
         "step-through" => step_through_write(store).ok_or(Unfit),

@@ -46,7 +46,11 @@ pub(crate) fn Search(props: &SearchProps) -> Html {
     let (loaded, on_retry) = use_index(is_open);
     let dialog = browser::use_modal(is_open);
     // Escape and the shortcut can both come before one render, in which the search then seems never to have closed.
-    let wanted = dialog.cast::<HtmlDialogElement>().filter(|_| is_open);
+    let wanted = if is_open {
+        dialog.cast::<HtmlDialogElement>()
+    } else {
+        None
+    };
     use_effect(move || {
         if let Some(closed) = wanted.filter(|element| !element.open()) {
             drop(closed.show_modal());

@@ -96,7 +96,7 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
     Ok(Callback::from(move |page: Option<String>| {
         html! {
             <Sheet copies={copies.clone()} video={video.clone()} drawing={drawing.clone()} drawn={drawing.total}
-                page={page.filter(|_| has_link)} />
+                page={if has_link { page } else { None }} />
         }
     }))
 }

@@ -147,9 +147,9 @@ async fn draw(
             on_picture();
         }
     }
-    match writer.filter(|_| wanted().is_some()) {
-        Some(writer) => writer.finish().await.map(Some),
-        None => Ok(None),
+    match writer {
+        Some(writer) if wanted().is_some() => writer.finish().await.map(Some),
+        _ => Ok(None),
     }
 }
 

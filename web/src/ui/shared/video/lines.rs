@@ -23,7 +23,9 @@ pub(super) fn fit(text: &Phrase, width: f64, height: f64) -> (f64, Vec<Vec<Span>
         let mut all = lines(&words, width / font);
         let room = (1..).take_while(|count| f64::from(*count) * font * LEADING <= height);
         let cut = all.split_off(room.count().min(all.len()));
-        if let Some(last) = all.last_mut().filter(|_| !cut.is_empty()) {
+        if !cut.is_empty()
+            && let Some(last) = all.last_mut()
+        {
             last.push(("…".to_owned(), ""));
         }
         fitted = (font, all);
@@ -62,9 +64,9 @@ fn lines(words: &[Vec<Span>], width_em: f64) -> Vec<Vec<Span>> {
     let mut free = 0.0;
     for word in words {
         let needed: f64 = word.iter().map(em).sum();
-        match all.last_mut().filter(|_| needed <= free) {
-            Some(line) => line.extend_from_slice(word),
-            None => {
+        match all.last_mut() {
+            Some(line) if needed <= free => line.extend_from_slice(word),
+            _ => {
                 all.push(word.clone());
                 free = width_em;
             }

@@ -39,7 +39,10 @@ fn default_video(copies: &RunCopies) -> Option<&Rc<Video>> {
     let has_charts = copies
         .lesson()
         .is_some_and(|it| it.charts.iter().any(Option::is_some));
-    newest.filter(|_| !has_charts).or(copies.videos.last())
+    match newest {
+        Some(video) if !has_charts => Some(video),
+        _ => copies.videos.last(),
+    }
 }
 
 /// The formats that this browser can write.

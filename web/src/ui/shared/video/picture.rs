@@ -75,7 +75,11 @@ impl Picture {
         })?;
         let view = store.view();
         let sentence = shot.text.clone().or_else(|| current_caption(&view));
-        let rule = DecidingRule::of(&view).filter(|_| !leads_to_question(&view));
+        let rule = if leads_to_question(&view) {
+            None
+        } else {
+            DecidingRule::of(&view)
+        };
         let text = sentence.unwrap_or_default();
         let content = match look {
             Look::Paper => paper(&view),

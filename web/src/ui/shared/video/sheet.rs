@@ -155,16 +155,18 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
         _ => StepName::Committed,
     };
     let right = video.steps().position(|(_, name)| name == first_ok);
-    let question = right
-        .filter(|_| is_known && steps.len() > 1)
-        .map(|right| SheetQuestion {
+    let question = if is_known && steps.len() > 1 {
+        right.map(|right| SheetQuestion {
             number: None,
             context: html! {},
             text: handout::when_ok(system),
             answers: (1..=steps.len()).map(handout::picture).collect(),
             right,
             explanation: None,
-        });
+        })
+    } else {
+        None
+    };
     Content {
         intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.nodes()).text() }</p> },
         opens: (1, steps[0].picture),
@@ -196,9 +198,9 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         ..
     } = props;
     let view = use_store().view();
-    let content = match copies.lesson().filter(|_| video.written.is_none()) {
-        Some(scene) => lesson(video, drawing, &scene),
-        None => write(video, drawing, &view),
+    let content = match copies.lesson() {
+        Some(scene) if video.written.is_none() => lesson(video, drawing, &scene),
+        _ => write(video, drawing, &view),
     };
     let (opened, picture) = content.opens;
     let fragment = use_memo(video.clone(), |_| copies.fragment(&video.shots[picture]));
@@ -206,10 +208,11 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     let address = link.map(|(page, fragment)| format!("{page}#{fragment}"));
     let step = |step: Step| {
         let drawn = drawing.picture(step.picture);
-        let rule = drawn
-            .as_ref()
-            .and_then(|drawn| drawn.rule.clone())
-            .filter(|_| !step.is_asked);
+        let rule = if step.is_asked {
+            None
+        } else {
+            drawn.as_ref().and_then(|drawn| drawn.rule.clone())
+        };
         html! {
             <li data-testid="handout-step">
                 <Image picture={drawn.map(PtrEq)} />

@@ -75,7 +75,7 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
     {
         let scroller = scroller.clone();
         use_effect_with((total, *at_end, size), move |(_, at_end, _)| {
-            if let Some(element) = scroller.cast::<HtmlElement>().filter(|_| *at_end) {
+            if *at_end && let Some(element) = scroller.cast::<HtmlElement>() {
                 element.set_scroll_top(element.scroll_height());
             }
         });
@@ -91,7 +91,7 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
     // The table scrolls only when the place changes.
     let placed = use_mut_ref(|| None::<(usize, usize)>);
     let key = place.map(|place| (place, room));
-    let goes_to = place.filter(|_| *placed.borrow() != key);
+    let goes_to = if *placed.borrow() != key { place } else { None };
     let shown_first = goes_to.map_or(shown, |row| {
         shown
             .clamp(row.saturating_sub(room.saturating_sub(1)), row)

@@ -110,14 +110,24 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let pause = scene.pauses[scene.current];
     let step = &played.steps[pause.step];
     let has_come = scene.arrived && !scene.left;
-    let question = step.question.as_ref().filter(|_| has_come);
-    let result = question
-        .filter(|_| pause.answered)
-        .map(|question| PhoneResult {
+    let question = if has_come {
+        step.question.as_ref()
+    } else {
+        None
+    };
+    let result = if pause.answered {
+        question.map(|question| PhoneResult {
             right: vec![question.right],
             reason: pieces_of_phrase(&pause_text(&played, pause).unwrap_or_default()),
-            run: store.run_so_far().filter(|_| !view.asks_without_picture()),
-        });
+            run: if view.asks_without_picture() {
+                None
+            } else {
+                store.run_so_far()
+            },
+        })
+    } else {
+        None
+    };
     let offered = question.map(|asked| asked.answers.len());
     let named = scene.question_name().zip(offered);
     Some(PhoneScreen {
@@ -196,7 +206,11 @@ fn sentence(view: &View, scene: &LessonView, played: &PlayedScene) -> Pieces {
     let told = if pieces.is_empty() || !scene.arrived {
         current_caption(view)
     } else {
-        pause_text(played, pause).filter(|_| step.question.is_none())
+        if step.question.is_none() {
+            pause_text(played, pause)
+        } else {
+            None
+        }
     };
     pieces.extend(told.iter().flat_map(pieces_of_phrase));
     if let Some(rule) = DecidingRule::of(view) {

@@ -47,7 +47,9 @@ pub(super) fn send(
     let task = async move {
         let make = async || screen(&store).await;
         let whole = in_languages(&languages(&store.view()).0, make).await;
-        if let Some(current) = whole.filter(|_| !is_dropped.get()) {
+        if let Some(current) = whole
+            && !is_dropped.get()
+        {
             store.order(&ClassOrder::Show(Box::new(current)));
         }
     };

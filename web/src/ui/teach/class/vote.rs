@@ -29,7 +29,11 @@ const LONG_ANSWER: usize = 55;
 /// Whether the class votes on the question of the present step, or sees its votes.
 pub(crate) fn is_voting(scene: &LessonView, class: &ClassReport) -> bool {
     let is_there = scene.arrived || scene.pauses[scene.current].answered;
-    let question = scene.question_name().filter(|_| is_there && !scene.left);
+    let question = if is_there && !scene.left {
+        scene.question_name()
+    } else {
+        None
+    };
     question.is_some_and(|question| class.phase_of(&question).is_some())
 }
 
@@ -74,9 +78,11 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     // In the second vote, the question takes further lines above the title.
     let is_long = !pause.answered
         && (phase == VotePhase::Second || texts::width(&question.text.to_string()) > LONG_QUESTION);
-    let votes = class
-        .votes_on(&name)
-        .filter(|_| pause.answered && scene.arrived);
+    let votes = if pause.answered && scene.arrived {
+        class.votes_on(&name)
+    } else {
+        None
+    };
     html! {
         <>
             <header class={classes!("ask-head", pause.answered.then_some("shown"))}>

@@ -33,9 +33,11 @@ pub(super) fn question(
         .map_or(1, |most| (*most).max(1));
     let answer = |(index, answer): (usize, Answer)| {
         let is_right = answer.is_right && !is_covered;
-        let count = votes
-            .and_then(|votes| votes.get(index))
-            .filter(|_| !is_covered);
+        let count = if is_covered {
+            None
+        } else {
+            votes.and_then(|votes| votes.get(index))
+        };
         html! {
             <li class={classes!(is_right.then_some("right"))} data-testid={format!("speaker-answer-{}", index + 1)}
                 data-right={is_right.to_string()}
@@ -55,7 +57,7 @@ pub(super) fn question(
         <section class="asked">
             <header>
                 <h3>{ text }</h3>
-                if let Some((class, _)) = class.filter(|_| votes.is_some()) {
+                if votes.is_some() && let Some((class, _)) = class {
                     <p>{ phrase_html(&phrase!(texts::class::Answered, answered = cast, phones = class.phones)) }</p>
                 }
             </header>
@@ -114,7 +116,7 @@ impl Next {
         };
         Self {
             label: texts::class::close_vote().into(),
-            note: Some(note).filter(|_| !is_covered),
+            note: if is_covered { None } else { Some(note) },
         }
     }
 

@@ -32,7 +32,7 @@ pub(crate) fn Speaker() -> Html {
         set_root.set(opened.as_ref().map(|window| window.root.clone()));
         move || drop(opened)
     });
-    let shown = (*root).clone().filter(|_| is_open);
+    let shown = if is_open { (*root).clone() } else { None };
     shown.map_or_else(Html::default, |root| {
         create_portal(
             html! { <InLanguage><WindowContents state={*state} /></InLanguage> },

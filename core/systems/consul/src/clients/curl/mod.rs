@@ -76,7 +76,7 @@ fn decoded(text: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
     while let Some((first, after)) = rest.split_first() {
-        let digits = after.get(..2).filter(|_| *first == b'%');
+        let digits = if *first == b'%' { after.get(..2) } else { None };
         let code = digits.and_then(|code| std::str::from_utf8(code).ok());
         match code.and_then(|code| u8::from_str_radix(code, 16).ok()) {
             Some(byte) => {
@@ -151,10 +151,17 @@ pub(super) fn key_access(words: &[String]) -> Option<KeyAccess> {
     let key = request.path.strip_prefix("/v1/kv/");
     if request.method != Method::Get {
         let is_write = key.is_some() || request.path.starts_with("/v1/txn");
-        let key = key.filter(|_| request.parameter("recurse").is_none());
+        let key = if request.parameter("recurse").is_none() {
+            key
+        } else {
+            None
+        };
         return is_write.then(|| KeyAccess::OtherWrite(key.map(str::to_owned)));
     }
     let is_judged = request.parameter("consistent").is_some() && request.parameter("raw").is_some();
-    let read_key = key.filter(|_| is_judged)?;
+    if !is_judged {
+        return None;
+    }
+    let read_key = key?;
     Some(KeyAccess::Read(read_key.to_owned()))
 }

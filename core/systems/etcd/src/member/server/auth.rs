@@ -103,7 +103,10 @@ impl Server {
     /// The index of the entry that created a token, if this node has not applied it yet.
     pub(super) fn index_of_unapplied_token(&self, token: &str) -> Option<u64> {
         let index = index_of(token).filter(|index| *index > self.applied);
-        index.filter(|_| self.catalog.is_auth_enabled())
+        if !self.catalog.is_auth_enabled() {
+            return None;
+        }
+        index
     }
 
     /// The user of the leader's own requests (`WithRoot`).

@@ -120,7 +120,10 @@ impl Server {
         let node = membership.node_of(request.target_id);
         let member = node.and_then(|node| membership.member_on(node));
         let is_voter = member.is_some_and(|member| !member.is_learner);
-        let Some(to) = node.and_then(NodeId::from_raft).filter(|_| is_voter) else {
+        if !is_voter {
+            return Err(Error::BadLeaderTransferee);
+        }
+        let Some(to) = node.and_then(NodeId::from_raft) else {
             return Err(Error::BadLeaderTransferee);
         };
         if to == self.identity.node {

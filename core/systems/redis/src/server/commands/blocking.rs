@@ -58,7 +58,7 @@ fn deadline(call: &Call<'_>) -> Result<Option<u64>, Reply> {
     let span_ms = u64::try_from(span.as_millis()).unwrap_or(u64::MAX);
     let until_ms = call.now_ms.saturating_add(span_ms).saturating_add(1);
     let step = until_ms.checked_next_multiple_of(TIMEOUT_STEP_MS);
-    Ok(step.filter(|_| seconds > 0.0))
+    Ok(if seconds > 0.0 { step } else { None })
 }
 
 /// Keeps the command until a list has an item.

@@ -117,9 +117,10 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
         return now(if options.returns_old { old } else { Reply::Nil });
     }
     let kept = known.and_then(|entry| entry.expires_at_ms);
-    let expires_at_ms = options
-        .expires_at_ms
-        .or(kept.filter(|_| options.keeps_expiry));
+    let expires_at_ms = match options.expires_at_ms {
+        None if options.keeps_expiry => kept,
+        given => given,
+    };
     store(call, key, value, expires_at_ms);
     if options.expires_at_ms.is_some() {
         call.notify("expire", key);

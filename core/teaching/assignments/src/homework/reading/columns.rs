@@ -101,11 +101,10 @@ fn meanings(headings: Option<&Record>, rows: &[Record], width: usize) -> Vec<Opt
         .iter()
         .flatten()
         .any(|it| it.is_exact && it.kind.identifies());
-    let end = rows
-        .iter()
-        .find_map(Record::link_column)
-        .filter(|_| has_identifier)
-        .unwrap_or(width);
+    let end = match rows.iter().find_map(Record::link_column) {
+        Some(column) if has_identifier => column,
+        _ => width,
+    };
     let unknown = (0..end.min(width))
         .filter(|column| all[*column].is_none() && filled(*column).next().is_some());
     let (numbers, words): (Vec<usize>, Vec<usize>) =
@@ -144,10 +143,11 @@ fn name_sets(meanings: &[Option<Meaning>]) -> Vec<Vec<usize>> {
     };
     let given = best(Kind::GivenName);
     let family = best(Kind::FamilyName);
-    let other_half = best(Kind::Name)
-        .first()
-        .copied()
-        .filter(|_| given.is_empty() != family.is_empty());
+    let other_half = if given.is_empty() != family.is_empty() {
+        best(Kind::Name).first().copied()
+    } else {
+        None
+    };
     let is_part = |column: &usize| {
         given.contains(column) || family.contains(column) || other_half == Some(*column)
     };

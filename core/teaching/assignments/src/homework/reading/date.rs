@@ -50,7 +50,7 @@ pub(super) fn of_rows(rows: &[Vec<&str>]) -> Vec<Option<Date>> {
         Ordering::Equal => day_first
             .into_iter()
             .zip(month_first)
-            .map(|(one, other)| one.filter(|_| one == other))
+            .map(|(one, other)| if one == other { one } else { None })
             .collect(),
     }
 }

@@ -168,10 +168,11 @@ fn owner_of_sheet(sheet: &str, rows: &[Record], overview: &Roster) -> Option<Str
             .map(|student| &*student.name)
     };
     let stem = sheet.trim_end_matches(|sign: char| !sign.is_alphabetic());
-    let in_title = title
-        .find(stem)
-        .filter(|_| !stem.is_empty())
-        .map(|start| &title[start..]);
+    let in_title = if stem.is_empty() {
+        None
+    } else {
+        title.find(stem).map(|start| &title[start..])
+    };
     let is_listed = |name: &&str| {
         let wanted = Name::new(name).key();
         listed().any(|known| known == *name)

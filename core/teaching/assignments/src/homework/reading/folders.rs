@@ -99,12 +99,11 @@ impl Reader<'_> {
                 download
                     .remove(&at)
                     .map_or(Ok(()), |student| self.roster.append(student, None))?;
-            } else if let Some(OwnFile::Index(found)) = own_file(entry).filter(|_| is_download) {
+            } else if is_download && let Some(OwnFile::Index(found)) = own_file(entry) {
                 self.others += 1;
                 comments.extend(found);
-            } else if let Some(document) = entry
-                .document
-                .filter(|_| entry.listing() != Listing::Nobody)
+            } else if let Some(document) = entry.document
+                && entry.listing() != Listing::Nobody
             {
                 let class = file::read(document, self.overrides)
                     .map_err(|why| format!("{}: {why}", printable(entry.path)))?;
@@ -149,7 +148,10 @@ impl Reader<'_> {
         let mut students = Vec::<(usize, Owner<'_>, Vec<Student>)>::new();
         let mut places = BTreeMap::new();
         for (at, entry) in entries.iter().enumerate() {
-            let Some(owner) = platforms::owner(entry.name).filter(|_| entry.has_owner) else {
+            if !entry.has_owner {
+                continue;
+            }
+            let Some(owner) = platforms::owner(entry.name) else {
                 continue;
             };
             let attempt = Student {
@@ -209,9 +211,11 @@ impl Reader<'_> {
 /// What an entry holds, as a student without a name.
 fn work(entry: &Entry<'_>) -> Student {
     Student {
-        problem: entry
-            .problem()
-            .filter(|_| !entry.links.iter().any(|link| links::has_work(link))),
+        problem: if entry.links.iter().any(|link| links::has_work(link)) {
+            None
+        } else {
+            entry.problem()
+        },
         ..Student::new(1, "", entry.links.clone())
     }
 }

@@ -65,7 +65,11 @@ impl Key {
         let numbers = name
             .split(|sign: char| !sign.is_ascii_digit())
             .filter(|digits| digits.len() >= LONG_NUMBER_DIGITS);
-        let whole = Some(name).filter(|_| name.is_ascii() && !name.contains(' '));
+        let whole = if name.is_ascii() && !name.contains(' ') {
+            Some(name)
+        } else {
+            None
+        };
         let keys = whole
             .into_iter()
             .chain(numbers)

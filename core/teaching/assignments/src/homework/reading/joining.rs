@@ -89,7 +89,12 @@ pub(super) fn merged(mut rows: Vec<&Student>) -> Student {
     let are_dated = rows
         .iter()
         .all(|row| row.date.is_some() || row.links.is_empty());
-    rows.sort_by_key(|row| (row.links.is_empty(), row.date.filter(|_| are_dated)));
+    rows.sort_by_key(|row| {
+        (
+            row.links.is_empty(),
+            if are_dated { row.date } else { None },
+        )
+    });
     let mut student = rows[0].clone();
     for row in &rows[1..] {
         for (cell, other) in student
@@ -103,10 +108,12 @@ pub(super) fn merged(mut rows: Vec<&Student>) -> Student {
         student.links.retain(|link| !row.links.contains(link));
         student.links = links::distinct([&student.links[..], &row.links].concat());
         student.problem = student.problem.take().or_else(|| row.problem.clone());
-        student.date = student
-            .date
-            .max(row.date.filter(|_| !row.links.is_empty()))
-            .filter(|_| are_dated);
+        student.date = if are_dated {
+            let handed_in = if row.links.is_empty() { None } else { row.date };
+            student.date.max(handed_in)
+        } else {
+            None
+        };
     }
     // A quiz repeats the teacher's link in every row, and a reply quotes it.
     if student.links.iter().any(|link| links::has_work(link)) {

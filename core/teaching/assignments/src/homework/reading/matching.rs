@@ -229,8 +229,10 @@ impl<'a> Matching<'a> {
                 }) && !self.are_listed_apart(one, other)
                     && !self.any(one, other, &may_be_two)
             });
-            for other in students.iter().filter(|_| is_clear) {
-                self.join(students[0], *other);
+            if is_clear {
+                for other in &students {
+                    self.join(students[0], *other);
+                }
             }
         }
     }

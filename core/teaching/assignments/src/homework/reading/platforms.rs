@@ -271,7 +271,9 @@ fn brightspace(entry: &str) -> Option<Owner<'_>> {
 
 /// Reads Brightspace's `index.html`, in which a row with only a name stands above the rows of that student's files.
 fn brightspace_index(file: &str, text: &str) -> Option<OwnFile> {
-    (file.starts_with("index") && file.ends_with(".html")).then_some(())?;
+    if !file.starts_with("index") || !file.ends_with(".html") {
+        return None;
+    }
     let mut students: Vec<(String, Vec<String>)> = Vec::new();
     for row in html::tables(text)
         .iter()

@@ -43,10 +43,11 @@ pub(super) fn tree<'a>(documents: &[&'a Document], start: usize, depth: usize) -
         .filter(|it| depth == 0 || it.path.len() > start)
     {
         let rest = &document.path[start..];
-        let folder = rest
-            .split_once('/')
-            .filter(|_| depth < MAX_DEPTH)
-            .map(|(name, _)| name);
+        let folder = if depth < MAX_DEPTH {
+            rest.split_once('/').map(|(name, _)| name)
+        } else {
+            None
+        };
         let place = folder.map_or(groups.len(), |name| {
             *places.entry(name).or_insert(groups.len())
         });
@@ -137,7 +138,10 @@ impl Entry<'_> {
     }
 
     pub(super) fn listing(&self) -> Listing {
-        let Some(document) = self.document.filter(|_| !self.has_owner) else {
+        if self.has_owner {
+            return Listing::Nobody;
+        }
+        let Some(document) = self.document else {
             return Listing::Nobody;
         };
         let class = match file::read(document, &Overrides::default()) {

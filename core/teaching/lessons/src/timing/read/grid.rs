@@ -38,7 +38,10 @@ fn topic(heading: &str) -> Option<&'static str> {
             _ if is_one_of(word, "term currentterm") && words(heading).len() == 1 => Some("term"),
             _ => is_one_of(word, "state status role").then_some("is"),
         });
-    found.filter(|_| !heading.contains(|sign: char| sign.is_ascii_digit()))
+    if heading.contains(|sign: char| sign.is_ascii_digit()) {
+        return None;
+    }
+    found
 }
 
 /// The table with which some lines begin, with its headings in the first row, and the number of its lines.

@@ -151,9 +151,11 @@ impl Naming {
         let mut plain = String::new();
         for (at, word) in all.iter().enumerate() {
             let spot = Spot { all: &all, at };
-            let node = self
-                .node(spot)
-                .filter(|_| !is_number(word) || spot.has(-1, NODE));
+            let node = if !is_number(word) || spot.has(-1, NODE) {
+                self.node(spot)
+            } else {
+                None
+            };
             let may_be_node = is_setting
                 && is_number(word)
                 && node.is_none()

@@ -82,9 +82,10 @@ impl Asked<'_> {
             NodeState::Paused(_) => Some(ask::paused(node)),
             NodeState::Up(_) if !self.takes_writes() => Some(ask::replica(node)),
             NodeState::Up(_) => {
-                let (parent, _) = key
-                    .rsplit_once('/')
-                    .filter(|_| self.setup.system_kind() == SystemKind::ZooKeeper)?;
+                let (parent, _) = key.rsplit_once('/')?;
+                if self.setup.system_kind() != SystemKind::ZooKeeper {
+                    return None;
+                }
                 (parent.starts_with('/') && self.is_new(parent))
                     .then(|| ask::needs_parent(key_label(parent.as_bytes(), MAX_KEY_CHARS)))
             }

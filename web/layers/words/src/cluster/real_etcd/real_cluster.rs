@@ -95,7 +95,10 @@ pub fn unknown_role(member: &MemberReport) -> &'static str {
 
 /// The number of a member's cluster, if there are several.
 pub fn cluster(report: &ClusterReport, member: &MemberReport) -> Option<Fact> {
-    let own = member.cluster().filter(|_| report.is_mixed())?;
+    if !report.is_mixed() {
+        return None;
+    }
+    let own = member.cluster()?;
     let place = report.clusters().iter().position(|id| *id == own)?;
     Some(Fact {
         text: (place + 1).to_string(),

@@ -22,7 +22,10 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         MessageKind::VoteRequest | MessageKind::PreVoteRequest
     );
     let is_ignored = asks && !message.is_transfer && walk.step.reply().is_none();
-    let leader = walk.before.leader.filter(|_| is_ignored)?;
+    if !is_ignored {
+        return None;
+    }
+    let leader = walk.before.leader?;
     let rule = if walk.is_paper() {
         Rule::Disregard
     } else {
@@ -261,7 +264,9 @@ pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     let node = walk.node;
     let from = packet.from;
     let term = walk.after.term;
-    (term > u64::from(packet.term)).then_some(())?;
+    if term <= u64::from(packet.term) {
+        return None;
+    }
     walk.pass(Rule::Transfer, []);
     campaign(walk);
     walk.deciding = Some(Rule::Transfer);
@@ -284,7 +289,9 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
         campaign(walk);
     }
     if walk.after.role() == Some(Role::Leader) {
-        tally(walk, &[node]).then_some(())?;
+        if !tally(walk, &[node]) {
+            return None;
+        }
         take_office(walk);
         return Some(phrase!(raft_rules::WinsAlone, node, term));
     }
@@ -295,10 +302,7 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
             phrase!(raft_rules::Campaigns, node, term)
         });
     }
-    if let Some(request) = walk
-        .produced(MessageKind::PreVoteRequest)
-        .filter(|_| may_stand)
-    {
+    if may_stand && let Some(request) = walk.produced(MessageKind::PreVoteRequest) {
         let next = request.term;
         walk.decide(Rule::AskFirst, [format!("term {next}")]);
         walk.departs(raft_rules::note_pre_vote());

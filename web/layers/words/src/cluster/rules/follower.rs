@@ -187,7 +187,9 @@ pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     let node = walk.node;
     let from = packet.from;
     let term = packet.term;
-    (walk.after.leader == Some(from)).then_some(())?;
+    if walk.after.leader != Some(from) {
+        return None;
+    }
     concede(walk, packet);
     let commit = u64::from(packet.commit);
     let own = walk.before.commit;

@@ -19,7 +19,12 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     let from = packet.from;
     // A snapshot is refused only because of its term, so the refused snapshot was sent in an earlier term.
     let is_obsolete = walk.is_paper() && packet.reject && answers_snapshot(packet);
-    let (false, (Some(before), after)) = (is_obsolete, walk.step.progress(from)) else {
+    let progress = if is_obsolete {
+        (None, None)
+    } else {
+        walk.step.progress(from)
+    };
+    let (Some(before), after) = progress else {
         walk.decide(Rule::Outdated, []);
         return Some(phrase!(raft_rules::NoLongerAsks, node, from));
     };
@@ -46,9 +51,9 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         ));
     }
     // The entry that this reply commits may remove its sender.
-    after
-        .is_none_or(|it| it.match_index() == index)
-        .then_some(())?;
+    if after.is_some_and(|it| it.match_index() != index) {
+        return None;
+    }
     let raised = change(&format!("matchIndex[{from}]"), matched, index);
     let next = after.and_then(|after| next_change(before, after));
     walk.decide(Rule::Acknowledged, raised.into_iter().chain(next));
@@ -169,7 +174,10 @@ fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> 
     let commit = walk.before.commit;
     values.push(compare(("N", index), ("commitIndex", commit)));
     walk.pass(Rule::Majority, values);
-    let term = walk.before.term_at(index).filter(|_| index > commit)?;
+    if index <= commit {
+        return None;
+    }
+    let term = walk.before.term_at(index)?;
     let sign = if term == current { '=' } else { '≠' };
     let terms = format!("log[{index}].term {term} {sign} currentTerm {current}");
     let advance = change("commitIndex", commit, walk.after.commit.min(index));

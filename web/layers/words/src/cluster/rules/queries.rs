@@ -17,7 +17,9 @@ pub(super) fn serve(walk: &mut Walk<'_>) -> Option<Phrase> {
     let query = if is_answered || walk.has_ruled(Ruling::QueryReceived) {
         queries(after).last()
     } else {
-        (is_routine && walk.has_ruled(Ruling::QueryConfirmed)).then_some(())?;
+        if !is_routine || !walk.has_ruled(Ruling::QueryConfirmed) {
+            return None;
+        }
         queries(after).first()
     };
     let term = after.term_at(after.commit).unwrap_or(0);

@@ -34,7 +34,9 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
         return Some(phrase!(whole_paper::Interrupted, node, index));
     }
     let starts = walk.before.role().is_none() && after.role().is_some();
-    (walk.is_paper() && starts && index > 0).then_some(())?;
+    if !walk.is_paper() || !starts || index == 0 {
+        return None;
+    }
     let state = [
         format!("commitIndex {}", after.commit),
         format!("lastApplied {}", after.applied),

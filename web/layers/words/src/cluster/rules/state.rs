@@ -94,7 +94,9 @@ fn duplicates(node: &NodeFrame) -> u64 {
 
 /// A disk write that lets the node apply nothing. The log shrinks only when the node's snapshot is on its disk.
 pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
-    (walk.step.trigger == RaftTrigger::Synced).then_some(())?;
+    if walk.step.trigger != RaftTrigger::Synced {
+        return None;
+    }
     let node = walk.node;
     let index = walk.after.snapshot_index;
     let first = walk.after.first_index;

@@ -149,7 +149,9 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
         let is_trial = packet.kind == MessageKind::PreVoteRequest
             || packet.kind == MessageKind::PreVoteResponse && !packet.reject;
         if !is_trial {
-            (walk.after.term >= term).then_some(())?;
+            if walk.after.term < term {
+                return None;
+            }
             let later = [format!("term {term} > currentTerm {current}")];
             walk.decide(Rule::NewerTerm, later);
             if walk.after.term == term && !is_request(packet.kind) {

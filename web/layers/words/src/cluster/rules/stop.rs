@@ -97,9 +97,10 @@ pub fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
 /// The sentence about a step without the paper's variables; `None` if the usual sentence has no variables.
 fn without_variables(step: &RaftStep, reasoning: &Reasoning) -> Option<Phrase> {
     let node = step.node;
-    let rule = reasoning
-        .deciding
-        .filter(|_| reasoning.changed.is_empty())?;
+    if !reasoning.changed.is_empty() {
+        return None;
+    }
+    let rule = reasoning.deciding?;
     if matches!(rule, Rule::Send | Rule::ProbeAgain) {
         let append = step
             .sent

@@ -117,7 +117,7 @@ fn leader_choices(answered: &Answered) -> Vec<Choice> {
     let wrong = misconceptions
         .into_iter()
         .chain(miscounted)
-        .map(|(nodes, reason)| (nodes, reason.filter(|_| !table.has_membership())));
+        .map(|(nodes, reason)| (nodes, if table.has_membership() { None } else { reason }));
     arranged(
         &right,
         wrong.filter(|(nodes, _)| !nodes.is_empty()),

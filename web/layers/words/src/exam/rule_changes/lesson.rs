@@ -95,7 +95,10 @@ fn offered_kinds(change: RuleChange) -> [&'static str; 4] {
 }
 
 pub fn harm_task(change: RuleChange) -> Option<String> {
-    let script = Script::of(change).filter(|_| has_task(change))?;
+    let script = Script::of(change)?;
+    if !has_task(change) {
+        return None;
+    }
     let all = script.steps().iter().flat_map(|step| Script::lines(step));
     let lines: Vec<&str> = all.filter(|line| !line.starts_with("set manual")).collect();
     let uses = |command: &str| lines.iter().any(|line| line.starts_with(command));
@@ -204,7 +207,11 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
         .into_iter()
         .chain(accepted.flat_map(|(step, _)| Script::lines(step)));
     let decided = Phrase::from(correct_rule(change)).then(correct.decision.clone());
-    let repair = repair_after(runs).filter(|_| is_unsafe && correct.rule.is_none());
+    let repair = if is_unsafe && correct.rule.is_none() {
+        repair_after(runs)
+    } else {
+        None
+    };
     let text = repair
         .into_iter()
         .fold(decided, Phrase::then)

@@ -42,13 +42,10 @@ pub fn description(mistake: Mistake) -> String {
 /// The descriptions of the mistakes with these names, one on each line.
 pub fn about(names: &[&str], system: SystemKind) -> String {
     let named = Mistake::all().filter(|mistake| names.contains(&mistake.name()));
-    let lines =
-        named.map(
-            |mistake| match mistake.in_etcd().filter(|_| system == SystemKind::Etcd) {
-                Some(rule) => promises::rule(rule).to_owned(),
-                None => description(mistake),
-            },
-        );
+    let lines = named.map(|mistake| match mistake.in_etcd() {
+        Some(rule) if system == SystemKind::Etcd => promises::rule(rule).to_owned(),
+        _ => description(mistake),
+    });
     lines.collect::<Vec<_>>().join("\n")
 }
 

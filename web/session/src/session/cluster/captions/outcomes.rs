@@ -143,9 +143,10 @@ impl Session {
             .action_count()
             .checked_sub(1)
             .and_then(|index| self.run().action(index));
-        let acted = last_action
-            .filter(|_| self.is_in_script())
-            .map_or(0, |(_, receipt)| receipt.events.end);
+        let acted = match last_action {
+            Some((_, receipt)) if self.is_in_script() => receipt.events.end,
+            _ => 0,
+        };
         if self
             .directions()
             .first_own_event

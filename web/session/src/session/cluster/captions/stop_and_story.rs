@@ -62,9 +62,11 @@ impl Insight {
                 .filter(|stop| stop.events.contains(&id.0))
                 .or_else(|| Stop::around(run, id).map(Rc::new))
         };
-        let present = playback
-            .present_event()
-            .filter(|_| !is_lesson && has_own_stops(run, StepKind::Change.into()));
+        let present = if !is_lesson && has_own_stops(run, StepKind::Change.into()) {
+            playback.present_event()
+        } else {
+            None
+        };
         let stop = present
             .and_then(around)
             .filter(|stop| stop.is_step && stop.events.end == events);
@@ -80,7 +82,11 @@ impl Insight {
                 .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
             around(EventId(caption.events.checked_sub(1)?))
         };
-        let outcome = told.outcome.as_ref().filter(|_| stop.is_none()).cloned();
+        let outcome = if stop.is_none() {
+            told.outcome.as_ref().cloned()
+        } else {
+            None
+        };
         let (mut story, mut others) =
             stories.around(outcome.as_ref().map_or(events, |end| end.events));
         if let (Some(step), Some(newest)) = (&stop, &mut story) {
@@ -89,7 +95,11 @@ impl Insight {
         Self {
             story,
             others,
-            subject: stop.clone().or_else(narrated).filter(|_| outcome.is_none()),
+            subject: if outcome.is_none() {
+                stop.clone().or_else(narrated)
+            } else {
+                None
+            },
             awaits_outcome: (told.awaits_outcome || told.outcome.is_some()) && outcome.is_none(),
             phase: told.phase.clone(),
             coming: told.coming.clone(),

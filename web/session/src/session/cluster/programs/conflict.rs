@@ -28,7 +28,10 @@ impl Session {
         else {
             return None;
         };
-        let end = self.run().trace().get(at).filter(|_| *broken_at == at)?.at;
+        if *broken_at != at {
+            return None;
+        }
+        let end = self.run().trace().get(at)?.at;
         let operations = observer
             .linearizability
             .find_conflict(&observer.history, at);

@@ -100,7 +100,10 @@ impl Session {
             let EventKind::Node { node, event } = &event.kind else {
                 continue;
             };
-            let Some(lines) = ends.get_mut(node).filter(|_| !known.contains(node)) else {
+            if known.contains(node) {
+                continue;
+            }
+            let Some(lines) = ends.get_mut(node) else {
                 continue;
             };
             match event {

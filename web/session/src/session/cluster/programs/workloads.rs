@@ -53,7 +53,10 @@ impl Session {
                 .get(EventId(shown.events.checked_sub(1)?))
         });
         let is_outdated = event.is_some_and(|told| EventClass::of(told) != EventClass::Message);
-        figures.slowest().filter(|_| !is_outdated)
+        if is_outdated {
+            return None;
+        }
+        figures.slowest()
     }
 
     pub fn spread(&self, request: EventId) -> Option<Spread> {

@@ -105,7 +105,10 @@ impl Picture {
 
     /// The latest step of Raft, unless its node has since been given a table or another disk.
     pub(crate) fn latest_step(&self) -> Option<Rc<RaftStep>> {
-        let step = self.steps.latest().filter(|_| !self.shows_table())?;
+        let step = self.steps.latest()?;
+        if self.shows_table() {
+            return None;
+        }
         let was = &step.after;
         let is = self.frame.node(step.node)?;
         let has_same_disk = (was.term, was.last_index()) == (is.term, is.last_index());

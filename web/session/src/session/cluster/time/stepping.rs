@@ -44,11 +44,10 @@ impl View {
 
     /// The stop at which the run is paused.
     pub fn stop(&self) -> Option<&Stop> {
-        self.throttled
-            .insight
-            .stop
-            .as_deref()
-            .filter(|_| !self.playing)
+        if self.playing {
+            return None;
+        }
+        self.throttled.insight.stop.as_deref()
     }
 }
 

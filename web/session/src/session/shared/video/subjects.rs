@@ -201,7 +201,11 @@ fn applications(run: &Run, committed: Position, written: &Subject) -> Option<Vec
 /// The moment at which a change is seen. The servers of other systems than etcd report their keys after it.
 fn settled(run: &Run, moment: Position) -> Position {
     let reports = run.setup().system_kind() != SystemKind::Etcd;
-    let later = run.event_count_at(moment.at).ok().filter(|_| reports);
+    let later = if reports {
+        run.event_count_at(moment.at).ok()
+    } else {
+        None
+    };
     let events = later.unwrap_or(moment.events);
     Position { events, ..moment }
 }
@@ -276,7 +280,10 @@ fn election_at(run: &Run, moment: Position) -> Option<Vec<Step>> {
 /// The beginning of the last seconds, and the most important moments in them.
 fn recent(run: &Run, shown: Position) -> Option<(Position, Vec<Step>)> {
     let at = shown.at.saturating_sub(RECENT_US);
-    let events = run.event_count_at(at).ok().filter(|_| at < shown.at)?;
+    if at >= shown.at {
+        return None;
+    }
+    let events = run.event_count_at(at).ok()?;
     let is_important = |(moment, sentence): &TimedSentence| {
         let is_news = matches!(
             sentence,

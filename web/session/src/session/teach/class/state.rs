@@ -104,7 +104,11 @@ impl ClassState {
         });
         let news = News {
             is_waiting: report.address.is_some() && !report.has_started,
-            refusal: report.error.clone().filter(|_| report.address.is_none()),
+            refusal: if report.address.is_none() {
+                report.error.clone()
+            } else {
+                None
+            },
             is_decided: was_open && phase(&report, scene) == Some(VotePhase::Done),
         };
         self.report = Some(Rc::new(report));
@@ -127,5 +131,8 @@ impl ClassState {
 fn phase(class: &ClassReport, shown: Option<&LessonView>) -> Option<VotePhase> {
     let scene = shown?;
     let waits = scene.arrived && !scene.left && !scene.pauses[scene.current].answered;
-    class.phase_of(&scene.question_name()?).filter(|_| waits)
+    if !waits {
+        return None;
+    }
+    class.phase_of(&scene.question_name()?)
 }

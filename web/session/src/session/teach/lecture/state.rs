@@ -251,9 +251,9 @@ impl LectureState {
                 (Content::Slide(_), None) => is_presented.then_some(0),
                 (_, None) => scene.map(|it| it.current + usize::from(self.talk.shows_takeaway)),
             };
-            match pause.filter(|_| plan.run == Some(run) && !is_covered) {
-                Some(reached) => plan.place.pause = reached,
-                None => plan.run = None,
+            match pause {
+                Some(reached) if plan.run == Some(run) && !is_covered => plan.place.pause = reached,
+                _ => plan.run = None,
             }
         }
     }

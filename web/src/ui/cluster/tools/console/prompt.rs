@@ -34,7 +34,9 @@ pub(super) fn Prompt() -> Html {
     let followed = use_kept_state("console task", None);
     let choose = node.setter();
     use_effect_with(assumed, move |_| {
-        if let Some((_, prompt)) = assumed.filter(|_| *followed != assumed) {
+        if *followed != assumed
+            && let Some((_, prompt)) = assumed
+        {
             choose.set(prompt.number());
             followed.set(assumed);
         }

@@ -30,7 +30,11 @@ fn holders(view: &View) -> Vec<Holder> {
     nodes
         .map(|node| {
             let state = DisplayState::of(node);
-            let contents = node.contents.clone().filter(|_| !state.is_down());
+            let contents = if state.is_down() {
+                None
+            } else {
+                node.contents.clone()
+            };
             Holder {
                 node: node.node,
                 state,

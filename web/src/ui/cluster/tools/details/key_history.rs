@@ -60,12 +60,11 @@ fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
         return html! {};
     };
     // The time at which an old value was written may no longer be recorded.
-    let held = view
-        .frame
-        .nodes
-        .iter()
-        .find_map(|holder| holder.held(of))
-        .filter(|_| rows.is_empty());
+    let held = if rows.is_empty() {
+        view.frame.nodes.iter().find_map(|holder| holder.held(of))
+    } else {
+        None
+    };
     let headers = [
         texts::history::value(),
         texts::history::entry(),
@@ -141,7 +140,10 @@ fn values(store: &Store, key: &Key, on_leave: &Callback<()>) -> Option<Table> {
     let view = store.view();
     let rows = all.iter().take(MAX_VALUES).enumerate().map(|(place, former)| {
         let text = former.value.as_deref().map(str::as_bytes);
-        let index = former.index.or_else(|| view.frame.deleted_at(view.frame.node(node).filter(|_| place == 0)?, key));
+        let index = match former.index {
+            None if place == 0 => view.frame.node(node).and_then(|own| view.frame.deleted_at(own, key)),
+            known => known,
+        };
         let has_it = |other: &NodeFrame| view.frame.written_at(other, key) == former.index && other.held(key).as_deref() == text;
         html! {
             <tr data-testid="history-row">

@@ -72,7 +72,11 @@ pub(super) fn filters(
     let before = filter.clone();
     let on_kind = on_choose.reform(move |class| EventFilter {
         class,
-        message: before.message.clone().filter(|_| has_types(class)),
+        message: if has_types(class) {
+            before.message.clone()
+        } else {
+            None
+        },
         ..before
     });
     let offered: Vec<Cow<'static, str>> = match context.system {

@@ -33,12 +33,15 @@ pub(super) fn BrokenRulesLabel(props: &BrokenRulesLabelProps) -> Html {
     let modified = texts::views::modified();
     let opening = texts::views::modified_by(modified).text();
     let names_em: f64 = names.iter().map(|name| bold_em(name) + GAP_EM).sum();
-    let with_names = fitting_font(
-        bold_em(&opening) + names_em,
-        size.width - 2.0 * x,
-        (measures.least, font),
-    )
-    .filter(|_| is_named);
+    let with_names = if is_named {
+        fitting_font(
+            bold_em(&opening) + names_em,
+            size.width - 2.0 * x,
+            (measures.least, font),
+        )
+    } else {
+        None
+    };
     let rules = names
         .iter()
         .map(|name| html! { <tspan dx={format!("{GAP_EM}em")}>{ *name }</tspan> });

@@ -27,11 +27,8 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     }
     let narrated = match &throttled.insight.phase {
         Some(told) => told.sentence.as_ref(),
-        None => throttled
-            .caption
-            .as_ref()
-            .filter(|_| view.stop().is_none())
-            .map(|caption| &caption.sentence),
+        None if view.stop().is_some() => None,
+        None => throttled.caption.as_ref().map(|caption| &caption.sentence),
     };
     let stop = throttled.insight.subject.as_ref();
     let mut focus = stop

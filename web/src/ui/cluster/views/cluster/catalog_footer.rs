@@ -116,15 +116,18 @@ pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
     let choices = of_kubernetes.map(|count| texts::kubernetes::background(count).text());
     let fits =
         |text: &String| left + (text_em(text) + props.controls_em) * font <= layout.footer_end();
-    let summary = choices
-        .into_iter()
-        .chain(summaries(
-            &content.keys,
-            layout.is_enlarged(),
-            props.controls_em > 0.0 && browser::is_touch_screen(),
-        ))
-        .find(fits)
-        .filter(|_| !layout.needs.hides_logs);
+    let summary = if layout.needs.hides_logs {
+        None
+    } else {
+        choices
+            .into_iter()
+            .chain(summaries(
+                &content.keys,
+                layout.is_enlarged(),
+                props.controls_em > 0.0 && browser::is_touch_screen(),
+            ))
+            .find(fits)
+    };
     let subject = content
         .keys
         .rows

@@ -92,7 +92,11 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     } else {
         (width / 2.0, 2.0)
     };
-    let broken = halves(&value.text).filter(|_| bold_em(&value.text) * font > room);
+    let broken = if bold_em(&value.text) * font > room {
+        halves(&value.text)
+    } else {
+        None
+    };
     let text_height = font * if broken.is_some() { 2.1 } else { 1.0 };
     // The tag stands beside the value or above it. In a row that is too small for both, it is a folded corner.
     let tag_width = tag.map_or(0.0, |name| bold_em(name) * tag_font + 6.0);
@@ -132,7 +136,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
                 </text>
             </g>
             { value.source.map(|source| mark(props, source, text_bottom, change.has_arrived)) }
-            if let Some(name) = tag.filter(|_| is_beside || is_above) {
+            if (is_beside || is_above) && let Some(name) = tag {
                 <text class="tag" x={px(room - 4.0)} y={px(tag_middle)} dy="0.36em" font-size={px(tag_font)}>{ name }</text>
             } else if let Some(name) = tag {
                 <path class="tag" d={format!("M{} 0v9l-9-9z", px(width))}><title>{ name }</title></path>
@@ -157,7 +161,7 @@ fn mark(props: &ValueProps, source: Source, text_bottom: f64, has_arrived: bool)
                 <rect class="box" x="3" y={px(stripe_bottom - stripe)} width={px((width - 6.0).max(0.0))} height={px(stripe)} />
             }
             // The style sheet moves a copy of the entry down by one unit, which is scaled to the distance from the log.
-            if let Some(distance) = props.below_entry.filter(|_| has_arrived) {
+            if has_arrived && let Some(distance) = props.below_entry {
                 <g transform={format!("scale(1 {distance:.1})")}>
                     <rect class="box arriving" width={px(width)} height={format!("{:.3}", height.min(props.font * 1.4) / distance)} />
                 </g>

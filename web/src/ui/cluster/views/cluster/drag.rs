@@ -66,7 +66,7 @@ fn outcome(view: &View, layout: &Layout, node: NodeId, at: Point) -> Outcome {
     let below = layout.sides.iter().position(|area| {
         (area.x..area.right()).contains(&at.x) && (area.y..area.bottom()).contains(&at.y)
     });
-    let side = below.filter(|_| below != side_of(node));
+    let side = if below != side_of(node) { below } else { None };
     let host = frame
         .nodes
         .iter()
@@ -95,7 +95,7 @@ fn outcome(view: &View, layout: &Layout, node: NodeId, at: Point) -> Outcome {
         ),
     };
     Outcome {
-        side: side.filter(|_| !actions.is_empty()),
+        side: if actions.is_empty() { None } else { side },
         actions,
         text: said.text(),
     }

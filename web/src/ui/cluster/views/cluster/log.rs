@@ -61,13 +61,15 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     };
     let colour = |of: Option<u64>| of.map(|term| format!("term-{}", term % 8));
     let is_striped = cell.terms.len() > 1;
-    let term = cell.terms[0].filter(|_| !is_striped);
+    let term = if is_striped { None } else { cell.terms[0] };
     let stripes = cell.terms.iter().enumerate().map(|(place, own)| {
         html! { <g class={colour(*own)}>{ part("box", width * place as f64 / cell.terms.len() as f64) }</g> }
     });
-    let id = term
-        .filter(|_| first == index)
-        .map(|term| EntryId { index, term });
+    let id = if first == index {
+        term.map(|term| EntryId { index, term })
+    } else {
+        None
+    };
     let class = classes!(
         "chip",
         colour(term),
@@ -80,9 +82,11 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         cell.doomed.then_some("doomed"),
         props.is_pointed.then_some("pointed"),
     );
-    let mark = term
-        .filter(|_| props.names_term)
-        .and_then(|own| words::views::short_term_in(system, own));
+    let mark = if props.names_term {
+        term.and_then(|own| words::views::short_term_in(system, own))
+    } else {
+        None
+    };
     let middle = y + height / 2.0;
     html! {
         <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}

@@ -229,8 +229,8 @@ impl Measures {
         let catalog_pitch = self.catalog_height / self.catalog_rows as f64;
         let highest = self.catalog_height + height;
         while self.catalog_height + catalog_pitch <= highest {
-            self.catalog_rows = self.catalog_rows + 1;
-            self.catalog_height = self.catalog_height + catalog_pitch;
+            self.catalog_rows += 1;
+            self.catalog_height += catalog_pitch;
         }
     }
 

@@ -71,7 +71,10 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
     let measured = store.query(|session| {
         let figures = &session.program_checks()?.figures;
         let all = &figures.broadcasts;
-        let slowest = figures.slowest().filter(|_| is_live)?;
+        if !is_live {
+            return None;
+        }
+        let slowest = figures.slowest()?;
         let links = figures
             .links
             .iter()
@@ -192,7 +195,7 @@ fn links(frame: &Frame, places: &Places, measured: Option<&Measured>) -> Html {
         (is_plain || load.is_some()).then(|| html! {
             <g key={format!("{low}-{high}")} {class}>
                 <line x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} stroke-width={px(width)} />
-                if let Some(messages) = load.filter(|_| is_numbered) {
+                if is_numbered && let Some(messages) = load {
                     <text x={px(from.x.midpoint(to.x))} y={px(from.y.midpoint(to.y))} dy="0.35em">{ decimal(messages, 1) }</text>
                 }
             </g>

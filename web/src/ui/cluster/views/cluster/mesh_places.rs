@@ -101,7 +101,7 @@ fn parts(topology: Topology, count: usize) -> Vec<(f64, f64)> {
         while left > 0 {
             levels.push(left.min(room));
             left = left.saturating_sub(room);
-            room = room * children;
+            room *= children;
         }
         let rows = levels.iter().enumerate();
         // In a long row, every other node stands lower, so that all can be larger.

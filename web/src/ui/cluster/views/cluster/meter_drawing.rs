@@ -175,9 +175,8 @@ fn broken(part: &Part, room_em: f64) -> Vec<Part> {
         return vec![part.clone()];
     };
     // A count stays in one piece below the name of its entry.
-    if let Some((name, count)) = text
-        .rsplit_once(": ")
-        .filter(|_| width_em(text, class) > room_em)
+    if let Some((name, count)) = text.rsplit_once(": ")
+        && width_em(text, class) > room_em
     {
         return [format!("{name}:"), count.to_owned()]
             .map(|line| broken(&Part::Text(line, class), room_em))

@@ -43,7 +43,11 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
             caption,
             Some(Sentence::Persisted { .. } | Sentence::Committed { .. })
         );
-    let subject = view.throttled.insight.subject.as_ref().filter(|_| counts);
+    let subject = if counts {
+        view.throttled.insight.subject.as_ref()
+    } else {
+        None
+    };
     let told = match subject.and_then(|about| about.meter.as_ref()) {
         Some(Meter::Entry(entry)) => Some(entry),
         _ => None,

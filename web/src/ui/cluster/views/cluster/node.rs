@@ -123,12 +123,10 @@ fn introduced(
 ) -> (Option<String>, Option<String>) {
     let is_down = look.state.is_down();
     if named.hides_roles {
-        (role.filter(|_| is_down), None)
+        (if is_down { role } else { None }, None)
     } else if names_only {
-        (
-            None,
-            term.filter(|_| named.terms.contains(&look.term) && !is_down),
-        )
+        let is_named = named.terms.contains(&look.term) && !is_down;
+        (None, if is_named { term } else { None })
     } else if named.hides_terms {
         (role, None)
     } else {

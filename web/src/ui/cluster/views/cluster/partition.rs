@@ -66,10 +66,10 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
 
 /// The column of the node that reaches both sides, if it stands between them.
 fn bridge(layout: &Layout) -> Option<&Column> {
-    layout
-        .columns
-        .get(layout.needs.sides.bridge?.index())
-        .filter(|_| !layout.is_stacked())
+    if layout.is_stacked() {
+        return None;
+    }
+    layout.columns.get(layout.needs.sides.bridge?.index())
 }
 
 /// Widens the area of a side to include the bridge. Both sides count the bridge, so their areas overlap on it.

@@ -39,7 +39,11 @@ pub(super) fn RowLabels(props: &RowLabelsProps) -> Html {
         content,
         asking,
     } = props;
-    let for_keys = asking.as_ref().filter(|_| !content.keys.are_services);
+    let for_keys = if content.keys.are_services {
+        None
+    } else {
+        asking.as_ref()
+    };
     let rows = layout
         .rows
         .iter()
@@ -98,7 +102,7 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
     });
     html! {
         <g>
-            if let Some(font) = title_font.filter(|_| !content.rows.is_empty()) {
+            if !content.rows.is_empty() && let Some(font) = title_font {
                 <text class="title" x={px(layout.indent())} y={px(row.log - font * 0.35)} font-size={px(font)}>{ title }</text>
             }
             <g class="index">{ for indexes }</g>

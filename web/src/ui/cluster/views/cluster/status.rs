@@ -167,10 +167,10 @@ fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
         || view
             .phase()
             .is_some_and(|phase| phase.stage == Stage::Timers);
-    timer
-        .expires_at
-        .checked_sub(view.now)
-        .filter(|_| is_overdue && matches!(node.state, NodeState::Up(_)))
+    if !is_overdue || !matches!(node.state, NodeState::Up(_)) {
+        return None;
+    }
+    timer.expires_at.checked_sub(view.now)
 }
 
 /// Whether a node's timer is the first to expire among those whose heartbeats are overdue.

@@ -167,14 +167,17 @@ fn cell(
     let id = EntryId::of(entry);
     let area = area(layout, column);
     let named = &layout.focus.named;
-    let value = label(
-        &layout.frame,
-        entry,
-        named,
-        &layout.known_keys,
-        layout.key_chars,
-    )
-    .filter(|_| column.is_labelled);
+    let value = if column.is_labelled {
+        label(
+            &layout.frame,
+            entry,
+            named,
+            &layout.known_keys,
+            layout.key_chars,
+        )
+    } else {
+        None
+    };
     let is_stressed = value
         .as_ref()
         .is_some_and(|value| is_stressed(value, named));
@@ -340,7 +343,8 @@ fn marks(layout: &Layout, node: &NodeFrame) -> Html {
             .map(|column| area(layout, column).middle().x)
     };
     let end = |index: u64| match layout.column_of(index) {
-        None => Some(layout.log_left).filter(|_| index == 0),
+        None if index == 0 => Some(layout.log_left),
+        None => None,
         Some(column) if column.last == index => {
             let (left, width) = layout.span(column);
             Some(left + width)
@@ -386,9 +390,11 @@ fn marks(layout: &Layout, node: &NodeFrame) -> Html {
         Some(html! { <g data-mark="lastApplied" data-index={index.to_string()} data-x={px(x)}>{ flag(x, -cell * 0.68, cell * 1.18) }</g> })
     });
     // In an empty row, the marks would float without the outline of the place that they point at.
-    let awaited = progress
-        .filter(|_| node.last_index() == 0)
-        .and_then(|peer| layout.column_of(peer.next_index()));
+    let awaited = if node.last_index() == 0 {
+        progress.and_then(|peer| layout.column_of(peer.next_index()))
+    } else {
+        None
+    };
     let outline = awaited.map(|column| rect("vacant", area(layout, column)));
     html! { <><>{ outline }</><>{ next }</><>{ matched }</><>{ applied }</></> }
 }

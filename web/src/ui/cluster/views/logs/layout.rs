@@ -94,7 +94,11 @@ impl Layout {
         let frame = Fingerprint::frame(view);
         // A phone, or the picture beside a vote, has room only for the logs.
         let is_vote = is_asking && size.width < NARROW_PX;
-        let step = view.throttled.step.clone().filter(|_| !is_vote);
+        let step = if is_vote {
+            None
+        } else {
+            view.throttled.step.clone()
+        };
         let broken_rules = view.modifications();
         let focus = Focus::new(frame, step.as_deref(), named, selected);
         let wishes = focus.wishes(frame);
@@ -161,21 +165,9 @@ impl Layout {
             .clamp(heights.font * SHRUNK, heights.font)
             .min(room / essential_em)
             .max(heights.least);
-        let placed = |fields: Vec<Field>, start: f64| {
-            fields.into_iter().scan(start, move |next, field| {
-                let from = *next;
-                let own = width(&field);
-                *next += own;
-                Some(Placed {
-                    field,
-                    left: from,
-                    width: own,
-                })
-            })
-        };
         Self {
-            fields: placed(before, left)
-                .chain(placed(after, log_right))
+            fields: side_by_side(before, left, &width)
+                .chain(side_by_side(after, log_right, &width))
                 .collect(),
             columns: planner.columns(room / log_font),
             frame: frame.clone(),
@@ -337,4 +329,18 @@ fn fitting_fields(
     };
     let mut richest_first = (1..=3 + MAX_KEYS).rev().map(with);
     richest_first.find(fits).unwrap_or_else(|| with(0))
+}
+
+/// Places fields one after another, from `start` to the right.
+fn side_by_side(
+    fields: Vec<Field>,
+    start: f64,
+    width_of: &impl Fn(&Field) -> f64,
+) -> impl Iterator<Item = Placed> {
+    fields.into_iter().scan(start, move |next, field| {
+        let left = *next;
+        let width = width_of(&field);
+        *next += width;
+        Some(Placed { field, left, width })
+    })
 }

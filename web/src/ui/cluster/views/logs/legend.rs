@@ -49,9 +49,12 @@ impl Sign {
 
 pub(super) fn draw(layout: &Layout) -> Html {
     let heights = &layout.heights;
-    let Some(y) = heights.legend.filter(|_| !layout.is_blank()) else {
+    let Some(y) = heights.legend else {
         return html! { <g /> };
     };
+    if layout.is_blank() {
+        return html! { <g /> };
+    }
     let font = (heights.small * 0.95).max(heights.least);
     let width = |(_, text): &(Sign, String)| (SIGN_EM + text_em(text) + SPACE_EM) * font;
     let end = heights.size.width - heights.margin + SPACE_EM * font;
@@ -144,7 +147,9 @@ fn in_use(layout: &Layout, names_leader: bool) -> Vec<(Sign, String)> {
     let frame = &layout.frame;
     let nodes = || frame.nodes.iter();
     let mut items = Vec::new();
-    if let Some(leader) = layout.focus.leader.filter(|_| frame.nodes.len() > 1) {
+    if frame.nodes.len() > 1
+        && let Some(leader) = layout.focus.leader
+    {
         items.push((Sign::Next, "nextIndex".to_owned()));
         let matched = if names_leader {
             texts::logs_view::as_known(leader).text()

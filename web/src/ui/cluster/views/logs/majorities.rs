@@ -80,7 +80,10 @@ fn completed(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
 
 pub(super) fn draw(layout: &Layout) -> Option<Html> {
     let heights = &layout.heights;
-    let y = heights.majorities.filter(|_| !layout.is_asking)?;
+    if layout.is_asking {
+        return None;
+    }
+    let y = heights.majorities?;
     let (node, heading, counted) = completed(layout).or_else(|| count(layout))?;
     let old = &node.configuration.outgoing;
     let new = &node.configuration.voters;

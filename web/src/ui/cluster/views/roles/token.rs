@@ -71,7 +71,9 @@ pub(super) fn Token(props: &TokenProps) -> Html {
     let (was_at, previous) = use_mut_ref(|| (at, event)).replace((at, event));
     let moving = body.clone();
     use_effect_with(event, move |_| {
-        if let Some(points) = way.filter(|_| previous < event) {
+        if previous < event
+            && let Some(points) = way
+        {
             let corners = [was_at]
                 .into_iter()
                 .chain(points)

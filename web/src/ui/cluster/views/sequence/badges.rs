@@ -217,7 +217,7 @@ fn Badge(props: &BadgeProps) -> Html {
             data-commit={commit.to_string()} data-applied={applied.to_string()} {onclick} {onkeydown}>
             { node_shape(state, radius) }
             <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font.max(layout.least))}>{ name }</text>
-            { role.filter(|_| layout.roles > 0.0).map(|word| role_name(&word, x, layout)) }
+            if layout.roles > 0.0 && let Some(word) = role { { role_name(&word, x, layout) } }
         </g>
     }
 }

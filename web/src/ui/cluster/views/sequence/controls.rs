@@ -81,7 +81,11 @@ impl Controls {
             }),
             onpointermove: handler(hands, redraw, Hands::drag),
             onkeydown: Callback::from(move |event: KeyboardEvent| {
-                let target = typing.borrow().target().filter(|_| event.key() == "Enter");
+                let target = if event.key() == "Enter" {
+                    typing.borrow().target()
+                } else {
+                    None
+                };
                 match target {
                     Some(target) => {
                         event.prevent_default();
@@ -141,7 +145,9 @@ impl Hands {
     }
 
     fn drag(&mut self, event: &PointerEvent) -> bool {
-        self.grip = self.grip.filter(|_| event.buttons() == 1);
+        if event.buttons() != 1 {
+            self.grip = None;
+        }
         let Some((gripped, left)) = self.grip else {
             return false;
         };

@@ -165,7 +165,11 @@ impl Drafter<'_> {
                     None => self.drawing.growing.push(part),
                 }
                 if at.x - chip_width(span.term, self.layout.chip()) / 2.0 < self.inner.start {
-                    first_term = Some((node, span.term)).filter(|_| span.term > 0);
+                    first_term = if span.term > 0 {
+                        Some((node, span.term))
+                    } else {
+                        None
+                    };
                     continue;
                 }
                 let chip = span.enters_term.then_some(SignKind::Term(span.term));
@@ -349,7 +353,10 @@ impl Drafter<'_> {
         let mut candidates = Vec::new();
         for (event, note) in self.chart.notes(self.events.clone()).rev() {
             let is_replaced = note.until.is_some_and(|until| until < self.excerpt.events);
-            let Some(y) = self.layout.y(note.party).filter(|_| !is_replaced) else {
+            if is_replaced {
+                continue;
+            }
+            let Some(y) = self.layout.y(note.party) else {
                 continue;
             };
             let arrow = self.chart.arrow(event);

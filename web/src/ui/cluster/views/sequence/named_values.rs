@@ -32,9 +32,11 @@ pub(super) fn mentions(
     let mention = |value: &String| {
         let mut newest = chart.notes(0..events).rev().take(MAX_SEARCHED);
         let (event, _) = newest.find(|(_, note)| has_value(&note.remark, value))?;
-        let key = recent_keys(frame, 1)
-            .pop()
-            .filter(|_| layout.shows_values());
+        let key = if layout.shows_values() {
+            recent_keys(frame, 1).pop()
+        } else {
+            None
+        };
         let running = frame.nodes.iter().filter(|node| node.role().is_some());
         let mut held = running.filter_map(|node| node.held(key.as_ref()?));
         Some(Mention {

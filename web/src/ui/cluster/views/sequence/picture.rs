@@ -191,7 +191,11 @@ fn excerpt(
     };
     // Steps follow each other too fast to be emphasised while the run plays, and after a long wait none is current.
     let shown = view.frame.events;
-    let last = chart.axis.last_of(shown).filter(|_| !view.playing);
+    let last = if view.playing {
+        None
+    } else {
+        chart.axis.last_of(shown)
+    };
     let current = last.filter(|point| {
         chart.axis.after(point, view.now).1.is_none()
             && view

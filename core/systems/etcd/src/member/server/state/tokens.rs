@@ -51,7 +51,10 @@ pub(crate) fn random_letters(mut number: u64) -> String {
 pub(crate) fn index_of(token: &str) -> Option<u64> {
     let (letters, index) = token.split_once('.')?;
     let is_token = !letters.is_empty() && !index.contains('.');
-    index.parse().ok().filter(|_| is_token)
+    if !is_token {
+        return None;
+    }
+    index.parse().ok()
 }
 
 impl Tokens {

@@ -158,10 +158,10 @@ impl Export {
     #[must_use]
     pub fn column_named(&self, name: &str) -> Option<usize> {
         match columns::named(name, Some(&self.headings), self.headings.cells.len()).as_deref() {
-            Ok(&[column]) => Some(column).filter(|_| !self.identifies(column)),
-            _ => self
-                .column_for(name)
-                .filter(|_| self.in_worksheet().is_none()),
+            Ok(&[column]) if self.identifies(column) => None,
+            Ok(&[column]) => Some(column),
+            _ if self.in_worksheet().is_some() => None,
+            _ => self.column_for(name),
         }
     }
 

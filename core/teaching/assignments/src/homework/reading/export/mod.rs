@@ -242,9 +242,14 @@ impl Export {
                 own.iter()
                     .copied()
                     .max_by_key(|other| match results.earned[other - count] {
-                        Earned::Points(_, at_ms) => {
-                            (at_ms, student(*other).date.filter(|_| are_dated))
-                        }
+                        Earned::Points(_, at_ms) => (
+                            at_ms,
+                            if are_dated {
+                                student(*other).date
+                            } else {
+                                None
+                            },
+                        ),
                         _ => (u64::MAX, None),
                     });
             let is_open = |chosen: Earned| {

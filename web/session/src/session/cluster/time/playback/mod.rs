@@ -110,12 +110,14 @@ impl Playback {
     /// The last event, if no time has passed since. A video or a phase only passes through such moments.
     pub(crate) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
-        last.filter(|_| {
-            self.now() == self.frame().at
-                && !self.is_filmed
-                && self.told.phase.is_none()
-                && !self.told.was_played
-        })
+        if self.now() != self.frame().at
+            || self.is_filmed
+            || self.told.phase.is_some()
+            || self.told.was_played
+        {
+            return None;
+        }
+        last
     }
 
     pub(crate) fn wait(&self) -> &Wait {
@@ -178,7 +180,11 @@ impl Playback {
     /// Shows what the members of a real cluster report. The caption changes only with the leader.
     pub(crate) fn show_reported(&mut self, reported: Frame, saw_election: bool) {
         let leader = |frame: &Frame| frame.leader().map(|leader| (leader.node, leader.term));
-        let elected = leader(&reported).filter(|_| saw_election);
+        let elected = if saw_election {
+            leader(&reported)
+        } else {
+            None
+        };
         let caption = elected.map(|(node, term)| Caption {
             sentence: Sentence::Elected { node, term },
             at: 0,

@@ -143,7 +143,9 @@ impl Content {
             wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)
         });
         let mut wanted = WantedKeys::of(frame, typed, named, &spelled);
-        if let Some(key) = focus.key.as_ref().filter(|_| typed.is_none()) {
+        if typed.is_none()
+            && let Some(key) = focus.key.as_ref()
+        {
             wanted.prefer(key);
         }
         // A named value of several words that is too long for an entry is broken into two lines in the catalogs.
@@ -186,7 +188,11 @@ impl Content {
                 },
                 is_known: true,
                 outdated: is_outdated(frame, frame_node),
-                applied: log::applied(frame_node, &rows).filter(|_| layout.has_catalogs),
+                applied: if layout.has_catalogs {
+                    log::applied(frame_node, &rows)
+                } else {
+                    None
+                },
                 cells: rows
                     .iter()
                     .map(|row| log::cell(frame, frame_node, row, &lettering))

@@ -136,8 +136,8 @@ impl Layout {
             && measures.log_rows > MIN_SHARED_LOG_ROWS
             && measures.log_height - measures.pitch >= log_height
         {
-            measures.log_rows = measures.log_rows - 1;
-            measures.catalog_rows = measures.catalog_rows + 1;
+            measures.log_rows -= 1;
+            measures.catalog_rows += 1;
             measures.log_height -= measures.pitch;
             measures.catalog_height += measures.pitch;
             for row in &mut self.rows {

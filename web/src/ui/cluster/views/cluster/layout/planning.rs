@@ -361,7 +361,7 @@ impl Plan<'_> {
         let mut rows = Vec::new();
         for (index, group) in self.groups.iter().enumerate() {
             let top = self.banner() + index as f64 * (height + cut);
-            let extra = self.bridge.filter(|_| index == 0);
+            let extra = if index == 0 { self.bridge } else { None };
             for (place, node) in group.iter().copied().chain(extra).enumerate() {
                 if let Some(column) = places.get_mut(node.index()) {
                     *column = Some(Column {

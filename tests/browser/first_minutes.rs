@@ -153,6 +153,21 @@ fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<(
 }
 
 #[test]
+fn on_a_phone_a_button_leads_to_the_answers_of_the_first_question() -> Result<()> {
+    with_page("first-answers", "", |page| {
+        resize(page, PHONE)?;
+        page.open("#scene=one-value-then-five-copies")?;
+        wait_for_pause(page, 1)?;
+        page.click("to-answers")?;
+        let is_in_view =
+            "document.querySelector('[data-testid=answer-3]').getBoundingClientRect().bottom
+            <= document.querySelector('.scene-buttons').getBoundingClientRect().top";
+        page.wait_for("the last answer in view", is_in_view)
+            .map(drop)
+    })
+}
+
+#[test]
 fn the_first_chapter_ends_with_what_was_learned_and_where_to_go() -> Result<()> {
     with_page("chapter-end", "#scene=the-leader-dies&pause=6", |page| {
         page.wait_for_text("scene-next", "Finish the chapter")?;

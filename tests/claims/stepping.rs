@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
 use glassraft_explanation::stop::next_stop;
-use glassraft_explanation::story::Story;
+use glassraft_explanation::story::{Story, Topic};
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Recording, Run, StepKind};
 use glassraft_sample::sample_with;
@@ -214,6 +214,18 @@ fn among_overlapping_writes_the_panel_has_the_story_of_the_shown_step() {
             "{:?}",
             stop.events
         );
+        let is_write = |story: &&Story| matches!(story.topic, Topic::Write(..));
+        if insight
+            .others
+            .iter()
+            .chain([shown])
+            .filter(is_write)
+            .filter(|story| !story.ahead.is_empty())
+            .count()
+            == 2
+        {
+            assert_eq!(insight.coming_in_story(), None, "{:?}", stop.events);
+        }
         told.insert(shown.start);
     }
     assert!(told.len() >= 2, "{told:?}");

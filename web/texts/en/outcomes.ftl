@@ -2,6 +2,7 @@
 
 title = The outcome
 skip = Skip to the outcome
+skip-short = Skip
 skip-key = outcome
 
 # Who leads.

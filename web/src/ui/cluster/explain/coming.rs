@@ -9,7 +9,12 @@ use crate::words::phases::title;
 #[component]
 pub(super) fn ComingPhases() -> Html {
     let store = use_store();
-    let (coming, _) = use_view(|view| (view.throttled.insight.coming.clone(), view.language));
+    let (coming, _) = use_view(|view| {
+        (
+            view.throttled.insight.coming_in_story().map(<[_]>::to_vec),
+            view.language,
+        )
+    });
     let Some((next, later)) = coming.as_deref().and_then(<[_]>::split_first) else {
         return Html::default();
     };

@@ -39,7 +39,9 @@ pub(super) fn Onwards() -> Html {
             }
             if has_outcomes && !is_at_end {
                 <button type="button" data-testid="skip-to-outcome" aria-disabled={(!can_skip).to_string()}
-                    onclick={store.on_click(SessionCommand::SkipToOutcome)}>{ outcomes::skip() }</button>
+                    title={outcomes::skip()} onclick={store.on_click(SessionCommand::SkipToOutcome)}>
+                    <span class="in-full">{ outcomes::skip() }</span><span class="in-short">{ outcomes::skip_short() }</span>
+                </button>
             }
         </div>
     }

@@ -8,7 +8,8 @@ use yew::NodeRef;
 const ROUNDING_PX: f64 = 0.5;
 
 /// Scrolls a long list, but not the page, so that its `.latest` row is in sight and the top edge cuts through no other row.
-pub(super) fn show_latest(list: &NodeRef) -> Option<()> {
+/// As far as there is room, the list also shows the rows down to the one that the selector `down_to` finds.
+pub(super) fn show_latest(list: &NodeRef, down_to: &str) -> Option<()> {
     let all = list.cast::<HtmlElement>()?;
     let style = all.style();
     style.remove_property("--slack").ok()?;
@@ -18,7 +19,11 @@ pub(super) fn show_latest(list: &NodeRef) -> Option<()> {
         .get_bounding_client_rect();
     let frame = all.get_bounding_client_rect();
     let origin = frame.top() - f64::from(all.scroll_top());
-    let least = latest.bottom() - origin - frame.height() - ROUNDING_PX;
+    let lowest = all
+        .query_selector(down_to)
+        .ok()??
+        .get_bounding_client_rect();
+    let least = lowest.bottom() - origin - frame.height() - ROUNDING_PX;
     let rows = all.query_selector_all("li, li > div > button").ok()?;
     let top = (0..rows.length())
         .filter_map(|index| rows.get(index)?.dyn_into::<HtmlElement>().ok())

@@ -29,7 +29,7 @@ pub(super) fn WhereThingsStand() -> Html {
     let latest = rows.iter().map(|row| row.exchange.asked_in).max();
     let height = use_size(&list).height;
     use_effect_with((list.clone(), state.clone(), height), |(list, ..)| {
-        show_latest(list);
+        show_latest(list, "li:last-of-type");
     });
     let Some(state) = &state else {
         return html! { <div hidden=true /> };

@@ -71,7 +71,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             view.phase().map(|phase| phase.stage),
         )
     });
-    let knows_future = use_view(|view| view.throttled.insight.coming.is_some());
+    let knows_future = use_view(|view| view.throttled.insight.coming_in_story().is_some());
     let shown = props.story.as_ref();
     let ending = if props.is_current {
         outcome.map(|told| told.text())
@@ -96,7 +96,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     use_effect_with(
         (list.clone(), latest.cloned(), ending.clone(), height),
         |(list, ..)| {
-            show_latest(list);
+            show_latest(list, ".latest");
         },
     );
     let Some(whole @ Story { topic, .. }) = shown else {
@@ -186,7 +186,7 @@ pub(super) fn CurrentStep() -> Html {
         return Html::default();
     };
     // Screen readers have the story.
-    html! { <p class="current-step" aria-hidden="true" data-testid="current-step"><b>{ title }</b>{ " " }{ text }</p> }
+    html! { <p class="current-step" aria-hidden="true" data-testid="current-step"><b>{ title }</b>{ " · " }{ text }</p> }
 }
 
 /// The latest line of a story, or of the part of it that the shown stop covers.

@@ -265,7 +265,7 @@ fn buttons(
         None => (label, store.on_click(command)),
     };
     let is_at_start = scene.current == 0 && !scene.left;
-    // A beginner's first screen has no button that cannot be used yet.
+    // A beginner's first screen has no button that cannot be used yet, except on a phone, where one leads to the answers.
     let is_bare = is_at_start && scene.is_plain();
     let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
     html! {
@@ -278,7 +278,9 @@ fn buttons(
                 <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}
                     onclick={store.on_click(SessionCommand::NextPause)} />
             }
-            if !(needs_guess && is_bare) {
+            if needs_guess && is_bare {
+                <button type="button" class="primary to-answers" data-testid="to-answers" aria-disabled="true" {onclick}>{ label }</button>
+            } else {
                 <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()} {onclick}>
                     { label }
                     if let Some(title) = title { { " " }<small>{ title }</small> }

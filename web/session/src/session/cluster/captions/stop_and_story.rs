@@ -6,7 +6,7 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::roles::Transition;
 use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
-use glassraft_explanation::story::{Stage, Stories, Story};
+use glassraft_explanation::story::{Stage, Stories, Story, Topic};
 use glassraft_explanation::survival::NoReturn;
 use glassraft_run::{Run, StepKind};
 use glassraft_world::EventId;
@@ -116,6 +116,42 @@ impl Insight {
             acknowledgements: stories.recent(events),
         }
     }
+
+    /// The phases that are still to come, unless another request overlaps the story's, so that they may belong to either.
+    pub fn coming_in_story(&self) -> Option<&[Stage]> {
+        let is_request = |story: &&Story| matches!(story.topic, Topic::Write(..) | Topic::Read(_));
+        let overlaps = self.story.iter().filter(is_request).any(|shown| {
+            self.others
+                .iter()
+                .filter(is_request)
+                .any(|other| are_concurrent(shown, other))
+        });
+        if overlaps {
+            None
+        } else {
+            self.coming.as_deref()
+        }
+    }
+}
+
+/// Whether the later of two stories has begun before the earlier one had its answer, which it has had by now or still awaits.
+fn are_concurrent(one: &Story, other: &Story) -> bool {
+    let (earlier, later) = if one.start < other.start {
+        (one, other)
+    } else {
+        (other, one)
+    };
+    let mut answers = earlier
+        .outline()
+        .into_iter()
+        .filter(|item| item.stage == Stage::Answer);
+    answers.any(|item| {
+        !item.ahead.is_empty()
+            || item
+                .lines
+                .first()
+                .is_some_and(|line| line.event > later.start)
+    })
 }
 
 /// Where requests overlap, a step may belong to an earlier story, which then changes places with the shown one.

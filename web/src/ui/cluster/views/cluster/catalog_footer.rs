@@ -108,7 +108,8 @@ pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
     } else {
         None
     };
-    let after_title = layout.indent() + (bold_em(title) + 0.6) * font;
+    let from_below = format!("{title} ↑");
+    let after_title = layout.indent() + (bold_em(&from_below) + 0.6) * font;
     let left = match above_keys {
         Some(_) => layout.labels + 4.0,
         None => after_title.max(layout.labels + 4.0),
@@ -146,7 +147,7 @@ pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
             if let Some(titles) = above_keys {
                 { titles }
             } else {
-                <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(font)}>{ title }</text>
+                <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(font)}>{ from_below }</text>
             }
             <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary }</text>
         </g>

@@ -1,4 +1,7 @@
 //! The changes of how a node handles AppendEntries.
+//!
+//! [`on_append_entries`] takes the receiver's steps in the order of Figure 2. Each step has a function that holds the ways to get it wrong,
+//! and that does nothing unless one of those changes is in force.
 
 use raft::eraftpb::Entry;
 
@@ -18,119 +21,150 @@ use crate::log::Log;
 use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
 
-/// Handles an AppendEntries of the node's own term. `None` if the log would have a gap.
+/// Handles an AppendEntries whose term has been checked (step 1). `None` if the log would have a gap.
 pub(super) fn on_append_entries(
     raft: &mut Adjusted,
     from: NodeId,
     mut rpc: Rpc,
     settings: Settings,
 ) -> Option<Decision> {
-    let is_deaf = match raft.role() {
-        Role::Follower => false,
-        Role::Leader => true,
-        _ => raft.reaches(IgnoreNewLeader),
-    };
-    let (
-        false,
-        Body::AppendEntries {
-            prev_log_index,
-            prev_log_term,
-            entries,
-            leader_commit,
-        },
-    ) = (is_deaf, &mut rpc.body)
-    else {
+    if !follows_sender(raft) {
+        return Some(Decision::default());
+    }
+    let Some(mut request) = Request::of(&mut rpc.body) else {
         return Some(Decision::default());
     };
-    let leaders_end = *prev_log_index + entries.len() as u64;
-    let leaders_commit = *leader_commit;
-    let leaders_previous = *prev_log_index;
-    let commit_index = raft.commit_index();
-    raft.reach(&[SkipPrevLogTerm, SkipLogCheck, AppendAtEnd]);
-    if entries.is_empty() {
-        raft.reach(&[SkipHeartbeatCheck]);
-    }
-    let compacted = raft.log().first() - 1;
-    let appends_again = *prev_log_index < compacted && raft.reaches(AppendCompactedAgain);
-    let log = raft.log();
-    if *prev_log_index < compacted {
-        if appends_again {
-            renumber(entries, compacted + 1);
-        }
-        entries.retain(|entry| entry.index > compacted);
-        *prev_log_index = compacted;
-        *prev_log_term = log.term_at(compacted).unwrap_or(0);
-    }
-    if skips_check(log, *prev_log_index, entries, settings) {
-        if *prev_log_index > log.last() && !entries.is_empty() && !settings.breaks(AppendAtEnd) {
-            return None;
-        }
-        *prev_log_index = log.last().min(*prev_log_index);
-        *prev_log_term = log.term_at(*prev_log_index).unwrap_or(0);
-        renumber(entries, *prev_log_index + 1);
-    }
-    let previous = *prev_log_index;
-    let sent = entries.clone();
-    if settings.breaks(TruncateNever) {
-        for entry in entries {
-            entry.term = log.term_at(entry.index).unwrap_or(entry.term);
-        }
-    }
-    let clearing = if raft.role() == Role::Candidate {
-        ClearVoteAsCandidate
-    } else {
-        ClearVoteOnHeartbeat
-    };
-    if raft.vote().is_some() && raft.reaches(clearing) {
-        raft.set_vote(None);
-    }
+    let arrival = Arrival::new(&request, raft);
+
+    // Step 2: the log must have the entry that precedes the new ones.
+    change_consistency_check(raft, &mut request, settings)?;
+    let previous = *request.prev_log_index;
+    let entries = request.entries.clone();
+
+    // Steps 3 and 4: conflicting entries give way, and the missing ones are appended.
+    overlook_conflicts(raft.log(), request.entries, settings);
+    clear_vote(raft);
     let mut decision = raft.receive(from, rpc, settings);
-    let known = match decision.reply.as_mut().map(|reply| &mut reply.body) {
-        Some(Body::Accepted { last_index, .. }) => {
-            reach_acceptance(raft, leaders_previous, leaders_end);
-            change_end_of_log(raft, previous, sent, settings);
-            *last_index = if raft.reaches(AcknowledgeWholeLog) {
-                raft.last_index()
-            } else {
-                leaders_end
-            };
-            // The crate needs the entries after commitIndex.
-            let lowered = leaders_commit.max(compacted);
-            if lowered < raft.commit_index() && raft.reaches(LowerCommitIndex) {
-                raft.set_commit_index(lowered);
-            }
-            if leaders_commit > commit_index {
-                raft.reach(&[TakeLeaderCommit, CommitToEndOfLog]);
-            }
-            commit_after_success(leaders_commit, raft.last_index(), settings)
-        }
-        _ => Some(leaders_commit.min(raft.last_index()))
-            .filter(|index| *index > commit_index && raft.reaches(CommitOnRejection))
-            .unwrap_or(0),
-    };
-    raft.set_commit_index(raft.commit_index().max(known));
-    if let Some(Body::Rejected { conflict, .. }) =
-        decision.reply.as_mut().map(|reply| &mut reply.body)
-    {
-        decision.resets_timer &= !raft.reaches(KeepTimerOnRejection);
-        if raft.reaches(MatchFromRejection) {
-            let last_index = raft.last_index();
-            *conflict = Some(Conflict::TooShort { last_index });
-        }
+
+    if let Some(Body::Accepted { last_index, .. }) = reply_body(&mut decision) {
+        reach_acceptance(raft, &arrival);
+        change_end_of_log(raft, previous, entries, settings);
+        *last_index = acknowledged_index(raft, &arrival);
+        // Step 5: commitIndex follows the leader's, as far as the request has confirmed the log.
+        change_commit_index(raft, &arrival, settings);
+    } else {
+        commit_despite_rejection(raft, &arrival);
+        change_rejection(raft, &mut decision);
     }
     Some(decision)
 }
 
-/// Records the changed rules that apply when a node has accepted the entries after `previous` and up to `end`, but has not written them
-/// yet.
-fn reach_acceptance(raft: &mut Adjusted, previous: u64, end: u64) {
-    raft.reach(&[TruncateAlways]);
-    if previous < end {
-        raft.reach(&[TruncateNever, KeepTail, AppendAgain, AcknowledgeUnsynced]);
+/// The fields of an AppendEntries, which a change may rewrite before the node decides.
+struct Request<'a> {
+    prev_log_index: &'a mut u64,
+    prev_log_term: &'a mut u64,
+    entries: &'a mut Vec<Entry>,
+    leader_commit: u64,
+}
+
+impl<'a> Request<'a> {
+    fn of(body: &'a mut Body) -> Option<Self> {
+        let Body::AppendEntries {
+            prev_log_index,
+            prev_log_term,
+            entries,
+            leader_commit,
+        } = body
+        else {
+            return None;
+        };
+        Some(Self {
+            prev_log_index,
+            prev_log_term,
+            entries,
+            leader_commit: *leader_commit,
+        })
     }
-    if previous < raft.log().last() {
-        raft.reach(&[DeleteBeforeWriting]);
+
+    /// Makes the node's own entry at this index the one that precedes the new entries.
+    fn move_after(&mut self, index: u64, log: &Log) {
+        *self.prev_log_index = index;
+        *self.prev_log_term = log.term_at(index).unwrap_or(0);
     }
+}
+
+/// A request as the leader has sent it, and the node as it was when the request arrived.
+struct Arrival {
+    prev_log_index: u64,
+    /// The index of the request's last entry, or prevLogIndex if it has none.
+    last_new_index: u64,
+    leader_commit: u64,
+    commit_index: u64,
+    /// The last index that the node's log no longer has.
+    compacted: u64,
+}
+
+impl Arrival {
+    fn new(request: &Request<'_>, raft: &Adjusted) -> Self {
+        Self {
+            prev_log_index: *request.prev_log_index,
+            last_new_index: *request.prev_log_index + request.entries.len() as u64,
+            leader_commit: request.leader_commit,
+            commit_index: raft.commit_index(),
+            compacted: raft.log().first() - 1,
+        }
+    }
+}
+
+fn reply_body(decision: &mut Decision) -> Option<&mut Body> {
+    decision.reply.as_mut().map(|reply| &mut reply.body)
+}
+
+/// Whether the node takes the sender for its leader, as a correct candidate does too.
+fn follows_sender(raft: &mut Adjusted) -> bool {
+    match raft.role() {
+        Role::Follower => true,
+        Role::Leader => false,
+        _ => !raft.reaches(IgnoreNewLeader),
+    }
+}
+
+/// Rewrites a request so that it passes the check that the node leaves out. `None` if the log would have a gap.
+fn change_consistency_check(
+    raft: &mut Adjusted,
+    request: &mut Request<'_>,
+    settings: Settings,
+) -> Option<()> {
+    raft.reach(&[SkipPrevLogTerm, SkipLogCheck, AppendAtEnd]);
+    if request.entries.is_empty() {
+        raft.reach(&[SkipHeartbeatCheck]);
+    }
+    begin_after_snapshot(raft, request);
+    let log = raft.log();
+    if !skips_check(log, *request.prev_log_index, request.entries, settings) {
+        return Some(());
+    }
+    let leaves_gap = *request.prev_log_index > log.last() && !request.entries.is_empty();
+    if leaves_gap && !settings.breaks(AppendAtEnd) {
+        return None;
+    }
+    let previous = log.last().min(*request.prev_log_index);
+    request.move_after(previous, log);
+    renumber(request.entries, previous + 1);
+    Some(())
+}
+
+/// Takes the entries that the snapshot covers out of a request, unless the node appends them once more.
+fn begin_after_snapshot(raft: &mut Adjusted, request: &mut Request<'_>) {
+    let compacted = raft.log().first() - 1;
+    if *request.prev_log_index >= compacted {
+        return;
+    }
+    if raft.reaches(AppendCompactedAgain) {
+        renumber(request.entries, compacted + 1);
+    }
+    request.entries.retain(|entry| entry.index > compacted);
+    request.move_after(compacted, raft.log());
 }
 
 fn skips_check(log: &Log, prev_log_index: u64, entries: &[Entry], settings: Settings) -> bool {
@@ -138,6 +172,38 @@ fn skips_check(log: &Log, prev_log_index: u64, entries: &[Entry], settings: Sett
         || settings.breaks(AppendAtEnd)
         || settings.breaks(SkipHeartbeatCheck) && entries.is_empty()
         || settings.breaks(SkipPrevLogTerm) && prev_log_index <= log.last()
+}
+
+/// Gives the new entries the terms of the node's own, if it never deletes any.
+fn overlook_conflicts(log: &Log, entries: &mut [Entry], settings: Settings) {
+    if settings.breaks(TruncateNever) {
+        for entry in entries {
+            entry.term = log.term_at(entry.index).unwrap_or(entry.term);
+        }
+    }
+}
+
+/// Clears votedFor within the term, if the node does so when it hears from the leader.
+fn clear_vote(raft: &mut Adjusted) {
+    let change = if raft.role() == Role::Candidate {
+        ClearVoteAsCandidate
+    } else {
+        ClearVoteOnHeartbeat
+    };
+    if raft.vote().is_some() && raft.reaches(change) {
+        raft.set_vote(None);
+    }
+}
+
+/// Records the changed rules that apply when a node has accepted a request, but has not written its entries yet.
+fn reach_acceptance(raft: &mut Adjusted, arrival: &Arrival) {
+    raft.reach(&[TruncateAlways]);
+    if arrival.prev_log_index < arrival.last_new_index {
+        raft.reach(&[TruncateNever, KeepTail, AppendAgain, AcknowledgeUnsynced]);
+    }
+    if arrival.prev_log_index < raft.log().last() {
+        raft.reach(&[DeleteBeforeWriting]);
+    }
 }
 
 /// Changes the log after the entries that were `sent` have been accepted. Nothing is written yet, so
@@ -178,13 +244,52 @@ fn change_end_of_log(raft: &mut Adjusted, previous: u64, sent: Vec<Entry>, setti
     }
 }
 
-/// The index that a follower takes for committed, if that can be beyond the request's entries.
-fn commit_after_success(leader_commit: u64, last_index: u64, settings: Settings) -> u64 {
-    if settings.breaks(TakeLeaderCommit) {
-        leader_commit
-    } else if settings.breaks(CommitToEndOfLog) {
-        leader_commit.min(last_index)
+fn acknowledged_index(raft: &mut Adjusted, arrival: &Arrival) -> u64 {
+    if raft.reaches(AcknowledgeWholeLog) {
+        raft.last_index()
     } else {
-        0
+        arrival.last_new_index
+    }
+}
+
+/// Lowers commitIndex to the leader's, or raises it beyond the request's entries.
+fn change_commit_index(raft: &mut Adjusted, arrival: &Arrival, settings: Settings) {
+    // The crate needs the entries after commitIndex.
+    let lowered = arrival.leader_commit.max(arrival.compacted);
+    if lowered < raft.commit_index() && raft.reaches(LowerCommitIndex) {
+        raft.set_commit_index(lowered);
+    }
+    if arrival.leader_commit > arrival.commit_index {
+        raft.reach(&[TakeLeaderCommit, CommitToEndOfLog]);
+    }
+    if settings.breaks(TakeLeaderCommit) {
+        raise_commit_index(raft, arrival.leader_commit);
+    } else if settings.breaks(CommitToEndOfLog) {
+        raise_commit_index(raft, arrival.leader_commit.min(raft.last_index()));
+    }
+}
+
+fn commit_despite_rejection(raft: &mut Adjusted, arrival: &Arrival) {
+    let index = arrival.leader_commit.min(raft.last_index());
+    if index > arrival.commit_index && raft.reaches(CommitOnRejection) {
+        raise_commit_index(raft, index);
+    }
+}
+
+fn raise_commit_index(raft: &mut Adjusted, index: u64) {
+    raft.set_commit_index(raft.commit_index().max(index));
+}
+
+/// Changes what a rejection does to the election timer, and what it tells the leader.
+fn change_rejection(raft: &mut Adjusted, decision: &mut Decision) {
+    let Some(Body::Rejected { conflict, .. }) = reply_body(decision) else {
+        return;
+    };
+    if raft.reaches(MatchFromRejection) {
+        let last_index = raft.last_index();
+        *conflict = Some(Conflict::TooShort { last_index });
+    }
+    if raft.reaches(KeepTimerOnRejection) {
+        decision.resets_timer = false;
     }
 }

@@ -25,14 +25,6 @@ fn assert_prints(system: SystemKind, lines: &[&str], expected: &str) {
 }
 
 #[test]
-fn repeated_endpoints_add_up() {
-    let line = "etcdctl --endpoints n1,n2 --endpoints= endpoint status --endpoints=n3";
-    for row in ["\nn1, ", "\nn2, ", "\nn3, "] {
-        assert_prints(SystemKind::Etcd, &["echo", line], row);
-    }
-}
-
-#[test]
 fn ipv6_addresses_stand_for_nodes() {
     for (address, expected) in [
         ("http://[::1]:2379", "OK"),
@@ -97,24 +89,6 @@ fn an_empty_separator_lists_whole_keys_except_in_older_runs() {
 }
 
 #[test]
-fn the_file_of_a_service_is_named() {
-    for command in ["register", "deregister", "register -name web"] {
-        assert_prints(
-            SystemKind::Consul,
-            &[&format!("consul services {command} web.json")],
-            "cannot read web.json",
-        );
-    }
-}
-
-#[test]
-fn zookeeper_connects_after_a_close() {
-    let lines = ["ls /", "close", "connect 127.0.0.1:2182", "ls /"];
-    let output = output_under(Behaviour::PRESENT, SystemKind::ZooKeeper, &lines);
-    assert_eq!(output.matches("[exit 0]").count(), 4, "{output}");
-}
-
-#[test]
 fn a_property_whose_check_reaches_a_limit_is_undecided() {
     let mut lines = vec!["etcdctl lease grant 9000"; 501];
     lines.extend([
@@ -127,10 +101,4 @@ fn a_property_whose_check_reaches_a_limit_is_undecided() {
     assert!(output.contains("Lease Lifetime undecided"), "{output}");
     assert_eq!(output.matches("Lease Lifetime is undecided").count(), 3);
     assert_eq!(output.matches("[exit 1]").count(), 3);
-}
-
-#[test]
-fn restart_starts_a_redis_server_that_was_shut_down() {
-    let lines = ["SHUTDOWN", "restart n1", "sleep 1", "PING"];
-    assert_prints(SystemKind::Redis, &lines, "PONG");
 }

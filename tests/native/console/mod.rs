@@ -8,12 +8,11 @@ mod lab;
 mod life;
 mod members;
 mod other_systems;
-mod paper;
+pub(crate) mod paper;
 mod pasted;
 mod safety;
 mod shell;
 mod transcript;
-mod tutorials;
 mod until;
 mod whole_paper;
 

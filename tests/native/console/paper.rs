@@ -11,7 +11,11 @@ use glassraft_world::{Setup, SystemKind};
 
 /// A console on a table, where nothing happens unless a line asks for it.
 pub(super) fn manual(table: &str) -> BlockingConsole {
-    let start = TableStart::new(table.parse().unwrap(), 1);
+    in_manual_mode(table.parse().unwrap(), 1)
+}
+
+pub(crate) fn in_manual_mode(table: Table, seed: u64) -> BlockingConsole {
+    let start = TableStart::new(table, seed);
     let settings = start
         .settings()
         .with(Setting::Timers(false))
@@ -38,78 +42,6 @@ pub(super) fn assert_fails(console: &mut BlockingConsole, line: &str, reason: &s
         output.contains(reason) && !output.ends_with("[exit 0]\n"),
         "{output}"
     );
-}
-
-/// The step from (c) to (d) in Figure 8 of the paper takes two commands, which report what the nodes decided.
-#[test]
-fn a_story_is_played_by_hand() {
-    let console = &mut manual("124 12 12 1 13; n1 is down");
-    assert_eq!(
-        play(console, "stand n4 asks n2 n3"),
-        "n4 has not won term 5; n2 and n3 refused\n"
-    );
-    let election = play(console, "stand n5 term 7 asks n2 n4");
-    assert_eq!(
-        election,
-        "n5 is the leader of term 7; n2 and n4 voted for it\n"
-    );
-    let first = play(console, "replicate n1 n2 once");
-    assert_eq!(
-        first,
-        "n1 has not answered\nn2 has the log 12, after one rejection\n"
-    );
-    play(
-        console,
-        "restart n1\nreplicate followers\nexpect logs = 13 13 13 13 13\nexpect commit = 0",
-    );
-    assert_eq!(play(console, "propose 2"), "n5 has the log 1377\n");
-    let partial = play(console, "replicate n5 > n1 n2 through 3");
-    assert!(
-        partial.ends_with("n2 has the log 137\nn5 has committed up to index 3\n"),
-        "{partial}"
-    );
-    play(
-        console,
-        "set manual off\nuntil quiet\nexpect log n4 = 1377\nexpect no property is violated",
-    );
-}
-
-/// A node answers a hand-made message by the rules, and fields that are left out come from the sender.
-#[test]
-fn a_node_answers_the_message_that_it_is_handed() {
-    let console = &mut manual("111 22 22; n3 leads term 3");
-    let refusal = play(console, "hand n1 AppendEntries leaderCommit 2");
-    let expected = "n1 receives AppendEntries from n3: term 3, prevLogIndex 2, prevLogTerm 2, entries -, leaderCommit 2\n\
-                    n1 answers: term 3, success false\n\
-                    n1 is a follower in term 3, has the log 111, and its commitIndex is 0\n";
-    assert_eq!(refusal, expected);
-    let repair = play(
-        console,
-        "hand n1 append-entries prev-log-index=0 entries=22 leaderId=n3",
-    );
-    assert!(
-        repair.contains("success true") && repair.contains("the log 22"),
-        "{repair}"
-    );
-    assert!(
-        play(console, "hand n2 RequestVote lastLogIndex 5 lastLogTerm 1")
-            .contains("term 4, voteGranted false")
-    );
-    assert!(
-        play(console, "hand n2 RequestVote from n1 term 4").contains("term 4, voteGranted true")
-    );
-}
-
-/// The settings change what nodes do, and `set` prints them.
-#[test]
-fn the_variants_can_be_switched_on() {
-    let console = &mut manual("4666 455 4 4 4");
-    play(
-        console,
-        "set no-op on fast-back-up on\nstand n1\nexpect log leader = 46667",
-    );
-    assert!(play(console, "set").starts_with("no-op on\nfast-back-up on\nmax-entries unlimited\n"));
-    assert!(play(console, "hand n2 AppendEntries prevLogIndex 3").contains("XTerm 5, XIndex 2"));
 }
 
 /// The commands that the other systems have work on the paper's Raft, too.

@@ -4,8 +4,10 @@
 //! follow, in the format of `glassraft exec`:
 //!
 //! - `# nodes: 5` and `# seed: 7` set up the cluster. The defaults are 5 nodes and seed 1.
+//! - `# system: redis` chooses a system other than etcd, and must come before `nodes`.
+//! - `# logs: 12 12 1` starts the paper's Raft from a table instead, in manual mode.
 //! - `# trace: became voted` selects the events that are shown, by their word in the text trace.
-//!   The default is `became`, `crashed`, `started`, `committed`, `answered` and `failed`.
+//!   The default is `became`, `crashed`, `started`, `committed`, `answered` and `failed`, and `none` shows no event.
 //!
 //! The output of each line, followed by the events that happened during it, is compared with the
 //! file `NAME.trace` next to the script. Lines that start with `expect` or `until` must succeed, so
@@ -18,8 +20,11 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use glassraft_console::BlockingConsole;
-use glassraft_run::text;
+use glassraft_logs::Table;
+use glassraft_run::{systems, text};
 use glassraft_world::{EventId, Setup};
+
+use crate::console::paper::in_manual_mode;
 
 include!(concat!(env!("OUT_DIR"), "/scripts.rs"));
 
@@ -29,6 +34,7 @@ const DEFAULT_EVENTS: &str = "became crashed started committed answered failed";
 struct Script<'a> {
     setup: Setup,
     seed: u64,
+    table: Option<Table>,
     shown: Vec<&'a str>,
     /// The console lines with their line numbers, counted from 1.
     lines: Vec<(usize, &'a str)>,
@@ -43,14 +49,22 @@ impl<'a> Script<'a> {
         let mut script = Self {
             setup: Setup::default(),
             seed: 1,
+            table: None,
             shown: DEFAULT_EVENTS.split_whitespace().collect(),
             lines: Vec::new(),
         };
         for (number, line) in (1..).zip(text.lines()) {
-            let wrong = |_| format!("line {number}: {line}");
+            let wrong = || format!("line {number}: {line}");
             match directive(line) {
-                Some(("nodes", value)) => script.setup.nodes = value.parse().map_err(wrong)?,
-                Some(("seed", value)) => script.seed = value.parse().map_err(wrong)?,
+                Some(("system", value)) => {
+                    let system = systems::all().find(|kind| kind.id() == value);
+                    script.setup = Setup::of_system(system.ok_or_else(wrong)?);
+                }
+                Some(("logs", value)) => script.table = Some(value.parse().map_err(|_| wrong())?),
+                Some(("nodes", value)) => {
+                    script.setup.nodes = value.parse().map_err(|_| wrong())?;
+                }
+                Some(("seed", value)) => script.seed = value.parse().map_err(|_| wrong())?,
                 Some(("trace", value)) => script.shown = value.split_whitespace().collect(),
                 _ => script.lines.push((number, line)),
             }
@@ -63,9 +77,7 @@ impl<'a> Script<'a> {
     /// # Errors
     /// An `expect` or `until` line fails. The error contains the trace up to that line.
     fn run(&self) -> Result<String, String> {
-        let setup = self.setup.clone();
-        let mut console =
-            BlockingConsole::new(setup, self.seed).map_err(|error| error.to_string())?;
+        let mut console = self.start()?;
         let mut output = String::new();
         let mut next_event = EventId(console.run().trace().len());
         for (number, line) in &self.lines {
@@ -87,6 +99,14 @@ impl<'a> Script<'a> {
             Some(error) => Err(error),
             None => Ok(output),
         }
+    }
+
+    fn start(&self) -> Result<BlockingConsole, String> {
+        let Some(table) = &self.table else {
+            return BlockingConsole::new(self.setup.clone(), self.seed)
+                .map_err(|error| error.to_string());
+        };
+        Ok(in_manual_mode(table.clone(), self.seed))
     }
 
     /// Adds the events since the last call: time, node and description. Event numbers are left out,
@@ -115,7 +135,7 @@ impl<'a> Script<'a> {
 /// The name and the value of a directive.
 fn directive(line: &str) -> Option<(&str, &str)> {
     let (name, value) = line.strip_prefix("# ")?.split_once(": ")?;
-    ["nodes", "seed", "trace"]
+    ["system", "logs", "nodes", "seed", "trace"]
         .contains(&name)
         .then(|| (name, value.trim()))
 }
@@ -174,6 +194,7 @@ fn an_invalid_or_failing_script_is_reported() {
     assert!(Script::parse("etcdctl get a\n").is_err());
     assert!(Script::parse("# seed: 3\n").is_err());
     assert!(Script::parse("# A claim.\n# seed: many\n").is_err());
+    assert!(Script::parse("# A claim.\n# system: paxos\n").is_err());
     let run = |text| Script::parse(text).unwrap().run();
     let output = run("# A claim.\n# seed: 2\n\netcdctl put a b\nexpect value a = b\n").unwrap();
     assert!(

@@ -80,7 +80,7 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_run::Run;
 use glassraft_webdriver::VIEWS;
 use glassraft_world::Setup;
-use page::{EVENT, FASTEST, Node, Page, screenshots, with_page, with_real_time};
+use page::{EVENT, FASTEST, Page, screenshots, with_page, with_real_time};
 
 /// If this variable is set, the screenshots of all views are saved.
 const KEEP_SCREENSHOTS: &str = "GLASSRAFT_SCREENSHOTS";
@@ -202,22 +202,22 @@ fn the_run_advances_at_every_speed() -> Result<()> {
 #[test]
 fn a_link_reproduces_its_run() -> Result<()> {
     with_page("link", "#nodes=5&seed=7", |page| {
-        let first = page.leader_after(0)?;
+        let first = start_of_run(page)?;
+        ensure!(first.0 == "7", "the run has the seed {}", first.0);
         page.open("#nodes=5&seed=7")?;
         ensure!(
-            is_same_start(&page.leader_after(0)?, &first),
+            start_of_run(page)? == first,
             "the same link gave a different run"
         );
 
-        let mut others = Vec::new();
-        for seed in [8, 9, 10] {
+        let mut has_other_leader = false;
+        for seed in ["8", "9", "10"] {
             page.open(&format!("#nodes=5&seed={seed}"))?;
-            others.push(page.leader_after(0)?);
+            let (shown, leader) = start_of_run(page)?;
+            ensure!(shown == seed, "the link with the seed {seed} gave {shown}");
+            has_other_leader |= leader != first.1;
         }
-        ensure!(
-            others.iter().any(|other| !is_same_start(other, &first)),
-            "different seeds gave the same run"
-        );
+        ensure!(has_other_leader, "different seeds gave the same run");
         Ok(())
     })
 }
@@ -225,7 +225,7 @@ fn a_link_reproduces_its_run() -> Result<()> {
 #[test]
 fn a_reload_reproduces_the_run() -> Result<()> {
     with_page("reload", "", |page| {
-        let first = page.leader_after(0)?;
+        let first = start_of_run(page)?;
         let link = page.wait_for("a link", "location.hash.length > 1 && location.href")?;
         ensure!(
             link.as_str().is_some_and(|link| link.contains("#run=")),
@@ -233,7 +233,7 @@ fn a_reload_reproduces_the_run() -> Result<()> {
         );
         page.reload()?;
         ensure!(
-            is_same_start(&page.leader_after(0)?, &first),
+            start_of_run(page)? == first,
             "the reload gave a different run"
         );
         Ok(())
@@ -350,9 +350,13 @@ fn sweep_the_page_fits_every_window_size() -> Result<()> {
     })
 }
 
-/// Whether two runs have elected the same first leader in the same term.
-fn is_same_start(one: &Node, other: &Node) -> bool {
-    (one.id, one.term) == (other.id, other.term)
+/// What identifies the start of a run: its seed, and its first leader with the term.
+fn start_of_run(page: &Page) -> Result<(String, impl PartialEq + use<>)> {
+    let leader = page.leader_after(0)?;
+    Ok((
+        page.attribute("app", "data-seed")?,
+        (leader.id, leader.term),
+    ))
 }
 
 /// The number of events at the beginning of a run, when its nodes have started.

@@ -68,10 +68,14 @@ pub(crate) fn unused_messages(sources: &Sources) -> Vec<String> {
     complaints
 }
 
-/// Complaints about public functions of a layer whose name occurs nowhere else in the app.
+/// Complaints about public functions of a layer whose name occurs nowhere else in the app. To import or export a function is not
+/// to use it.
 pub(crate) fn unused_functions(sources: &Sources) -> Vec<String> {
     let mut counts = BTreeMap::<&str, usize>::new();
-    for name in app(sources).flat_map(|(_, text)| names(text)) {
+    for name in app(sources)
+        .flat_map(|(_, text)| lines_without_imports(text))
+        .flat_map(names)
+    {
         *counts.entry(name).or_default() += 1;
     }
     app(sources)
@@ -81,6 +85,20 @@ pub(crate) fn unused_functions(sources: &Sources) -> Vec<String> {
         .filter(|(_, name)| counts.get(name) == Some(&1))
         .map(|(file, name)| format!("{file}: {name} is not used"))
         .collect()
+}
+
+/// The lines of a source text, except for its `use` declarations. One that renames an item stays, because the item is then used by
+/// another name.
+fn lines_without_imports(text: &str) -> impl Iterator<Item = &str> {
+    let mut is_in_import = false;
+    text.lines().filter(move |line| {
+        let mut words = line
+            .split_whitespace()
+            .skip_while(|word| word.starts_with("pub"));
+        let is_import = is_in_import || words.next() == Some("use");
+        is_in_import = is_import && !line.ends_with(';');
+        !is_import || line.contains(" as ")
+    })
 }
 
 fn app(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
@@ -108,7 +126,10 @@ fn each_rule_finds_its_violation() {
             "web/layers/a/src/lib.rs",
             "pub fn used() { votes::GotVote }\npub fn idle() {}",
         ),
-        ("web/src/lib.rs", "// idle\nfn f() { used(); logs::lost() }"),
+        (
+            "web/src/lib.rs",
+            "// idle\npub use a::{\n    idle,\n};\npub(crate) use a::idle;\nfn f() { used(); logs::lost() }",
+        ),
         (
             "web/session/src/session/cluster/a.rs",
             "self.coursework.arrive()",

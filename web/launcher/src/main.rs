@@ -1,6 +1,7 @@
 //! `cargo run`: builds the app, serves it on this machine and opens it.
 
 use std::env;
+use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::thread;
@@ -29,8 +30,13 @@ enum Arguments {
 fn main() -> ExitCode {
     let (error, status) = match parse_arguments(Parser::from_env()) {
         Ok(Arguments::Help) => {
-            println!("{}", help());
-            return ExitCode::SUCCESS;
+            match writeln!(io::stdout(), "{}", help()) {
+                // A reader such as `head` may close the pipe before the end.
+                Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+                    (error.to_string(), ExitCode::FAILURE)
+                }
+                _ => return ExitCode::SUCCESS,
+            }
         }
         Ok(Arguments::Launch {
             port,

@@ -216,6 +216,18 @@ fn a_mistake_is_reported_before_anything_is_built() {
 }
 
 #[test]
+fn the_help_ends_quietly_if_nobody_reads_it() {
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let clone = Checkout::new("a closed pipe", &[]);
+    let output = clone.command(&["--help"]).stdout(writer).output().unwrap();
+    assert!(
+        output.status.success() && output.stderr.is_empty(),
+        "{output:?}"
+    );
+}
+
+#[test]
 fn files_are_compressed_on_request_and_kept_if_they_have_a_hash() {
     let clone = Checkout::new("serving", &["rustup"]);
     let running = clone.start(&["--no-open"]);

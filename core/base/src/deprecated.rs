@@ -1,4 +1,4 @@
-//! Methods that only older programs call. docs/upgrading.md says what to use instead.
+//! Methods that only older programs call. The warning of each says what to do instead.
 
 use crate::BrokenRule;
 use crate::kubernetes::ObjectWrite;

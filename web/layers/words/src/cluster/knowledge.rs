@@ -34,7 +34,8 @@ pub fn observation(run: &Run, noticed: &Observation) -> Option<Phrase> {
     })
 }
 
-/// What the node has just noticed, or else what it believes. A lesson explains a silence itself.
+/// What the node has just noticed, or else what it believes. During a lesson, the caption does not say why a leader may be silent,
+/// because the lesson's own text does.
 pub fn caption(run: &Run, known: &Knowledge, is_lesson: bool) -> Phrase {
     let node = known.own.node;
     let term = known.own.term;

@@ -51,7 +51,7 @@ pub fn after(
         } if system == SystemKind::Etcd && !has_pre_vote => {
             return Some(elections::pre_vote_prevents());
         }
-        // Any leader is a successor, of which the others have yet to hear.
+        // A node that leads right after the crash has only just been elected, so it is no fault that few have heard from it.
         Sentence::Crashed { led: true, .. } if matches!(situation, Situation::Unheard { .. }) => {
             return None;
         }

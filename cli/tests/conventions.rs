@@ -322,7 +322,7 @@ fn task_check_has_its_own_help() {
 
 #[test]
 fn a_printed_page_leaves_out_comments_of_several_lines() {
-    let page = text(&run(&folder(), "manual --print etcd-basics").stdout);
+    let page = text(&run(&folder(), "manual --print real-etcd").stdout);
     assert!(page.contains("etcdctl endpoint health"), "{page}");
     assert!(!page.contains("<!--") && !page.contains("-->"), "{page}");
 }

@@ -55,8 +55,8 @@ fn files(folder: &Path) -> BTreeMap<String, Messages> {
     files.collect()
 }
 
-/// The files that tell the story of a library. They only replace messages in `files_of_raft`, and the code of such a message takes the
-/// arguments of both versions.
+/// The files of the voice that explains the cluster as a library with readers and cards. They only replace messages in `files_of_raft`, and
+/// the code of such a message takes the arguments of both versions.
 fn files_in_story(files_of_raft: &mut BTreeMap<String, Messages>) -> BTreeMap<String, Messages> {
     let stories = files(Path::new("../../texts/en/library"));
     for (name, story) in &stories {

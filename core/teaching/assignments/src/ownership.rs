@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::marks::Status;
 use crate::review::{Fit, Name, Person, Sameness};
 
-/// The fewest links from which names that do not fit say something about the table.
+/// With fewer different names in the links than this, a poor match does not show that the table lacks what students have typed.
 const TELLING_LINKS: usize = 3;
 
 /// A row of the table, and the name that was typed into its link.

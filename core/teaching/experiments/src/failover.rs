@@ -8,7 +8,7 @@ use crate::cluster::{Cluster, FIRST_LEADER, FIRST_TERM, Opening, scrambled};
 use crate::settings::{Settings, Start};
 use crate::summary::Measure;
 
-/// A trial is given up after the paper's 10 s, as far as that lies between these multiples of the longest timeout.
+/// A trial is given up after the paper's 10 s, clamped to between `MIN_TIMEOUTS` and `MAX_TIMEOUTS` times the longest election timeout.
 const USUAL_LIMIT_US: Micros = 10_000_000;
 const MIN_TIMEOUTS: u64 = 30;
 const MAX_TIMEOUTS: u64 = 100;

@@ -12,7 +12,7 @@ use super::tally::{Future, Outcome};
 /// The size of a sample of futures.
 pub const FUTURES: u32 = 200;
 
-/// A future is undecided after this many of the longest election timeouts, although it always outlasts a client's request.
+/// A future counts as undecided after this many of the longest election timeouts, or after a client's request timeout if that is longer.
 const MAX_TIMEOUTS: u64 = 10;
 
 /// A future is undecided after this many steps of the world, however little time has passed.

@@ -82,7 +82,7 @@ fn groups(
         .iter()
         .enumerate()
         .flat_map(|(index, a)| nodes[..index].iter().map(move |b| (*a, *b)));
-    // A single cut link is drawn with a break, also if three nodes are left in a row.
+    // A single cut link is drawn as a broken link and not as a partition, even among three nodes, where the third would count as a bridge.
     if pairs.by_ref().filter(|(a, b)| !works(*a, *b)).count() < 2 {
         return (Vec::new(), None);
     }

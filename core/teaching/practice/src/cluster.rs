@@ -43,7 +43,8 @@ impl Cluster {
     /// Nodes in a state that a run has reached, which follow Figure 2 apart from one change.
     pub(crate) fn at(state: &State, change: Option<RuleChange>) -> Self {
         let mut cluster = Self::new(u8::try_from(state.len()).unwrap_or(u8::MAX));
-        // A question shows none of these, and may have changed commitIndex or the role on which they depend.
+        // No question shows lastApplied, matchIndex or the votes received, and it may have changed the commitIndex or the role on which
+        // they depend, so they are cleared.
         let mut nodes = state.clone();
         for node in &mut nodes {
             node.applied = None;

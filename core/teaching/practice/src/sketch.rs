@@ -95,7 +95,7 @@ impl Sketch {
         true
     }
 
-    /// The leader appends, and replicates to some followers. The first one reaches all, so that no log is empty.
+    /// Lets the leader append entries and replicate them to some followers. The leader of term 1 reaches all, so that no log is empty.
     fn lead(&mut self, dice: &mut Dice) {
         let leader = self.leader;
         let is_first = self.term == 1;

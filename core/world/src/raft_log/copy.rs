@@ -20,7 +20,7 @@ pub fn blank_of<T: Storage>(original: &Raft<T>) -> (Config, ConfState) {
 
 /// Completes a node that was made from [`blank_of`].
 pub fn copy_raft<T: Storage + Clone>(original: &Raft<T>, copy: &mut Raft<T>) {
-    // Only a leader's ticks can set this count.
+    // `heartbeat_elapsed` has no setter, and advances only when a leader ticks.
     copy.state = StateRole::Leader;
     for _ in 0..original.heartbeat_elapsed() {
         copy.tick();

@@ -235,8 +235,8 @@ const WRITES: [&str; 4] = ["put", "create", "set", PLACED];
 
 const DELETIONS: [&str; 2] = ["delete", "del"];
 
-/// The verb of a `put` whose value is the place of its own entry. A client may write `3.4` anywhere, so the value alone
-/// would not tell.
+/// The verb of a `put` whose value is the index and the term of its own entry, such as `3.4`. It needs its own verb because a client may
+/// write the same value in any entry.
 const PLACED: &str = "entry";
 
 /// The index and the term in a value such as `3.4`.

@@ -131,7 +131,7 @@ impl TableDraft {
         self.error = None;
         self.refusal = None;
         match Table::read(&text) {
-            // Timeouts would be taken for terms.
+            // A question on timing can also parse as a table, with its timeouts mistaken for terms, so that reading is ignored.
             Ok(_) if Timing::is_meant_by(&text) => {}
             Ok(reading) => {
                 self.remarks = reading.remarks().to_vec();

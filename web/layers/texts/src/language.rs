@@ -109,7 +109,7 @@ pub(super) fn filled<const N: usize>(
 fn format(file: &File, id: &str, arguments: &FluentArgs<'_>) -> Phrase {
     let told_in = |tag| bundle(tag, file).format(id, arguments);
     let marked = told_in(language()).or_else(|_| told_in(ENGLISH));
-    // A test has formatted each English message.
+    // The fallback to English is not expected to fail, because a test formats every English message.
     let mut phrase = markup::read(&marked.unwrap_or_else(|mistake| format!("{id}: {mistake}")));
     if lacks_blanks() {
         for piece in &mut phrase.0 {

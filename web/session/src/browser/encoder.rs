@@ -15,14 +15,14 @@ use crate::model::VideoFormat;
 use super::canvas::Canvas;
 use super::environment::sleep;
 
-/// The longest time between two key frames, and between any two pictures, in ms. Players seek badly in a long one.
+/// The longest time between two key frames, and between any two pictures, in ms. Players seek badly across long gaps.
 const KEY_FRAME_MS: u32 = 10_000;
 const LONGEST_MS: u32 = 400;
 
 /// The maximum number of pictures that wait for the encoder.
 const MAX_WAITING: u32 = 4;
 
-/// Bits a second for each pixel of the picture. Little of the view moves, so most are never needed.
+/// The bit rate, in bits per second for each pixel. Little of the view moves, so the encoder usually needs far less.
 const BITS_PER_PIXEL: u32 = 2;
 
 // web-sys has these only behind a flag of the compiler.

@@ -119,7 +119,8 @@ impl SeenRuns {
     }
 }
 
-/// What tells a run from all others. Neither another behaviour nor an action after the solution makes it one's own.
+/// The text by which runs are compared. It ignores the behaviour version and all actions after the task was solved, so that changing these
+/// does not disguise a copy.
 fn fingerprint(recording: &Recording, judge: &Judge) -> Option<String> {
     let end = judge
         .solved()

@@ -44,7 +44,8 @@ const FORMER_TITLES: [(&str, &str); 12] = [
     ("A session expires", "zookeeper-a-session-expires"),
 ];
 
-/// Lessons that are younger than the format. A slide whose title names one was valid before, so it must not be refused.
+/// Lessons that were added after the lecture format was released. Existing lectures may have slides whose titles name them, so such a title
+/// must not be refused as a misspelt `Lesson:` heading.
 const LATER_LESSONS: [&str; 3] = ["figure-16", "the-cost-of-a-write", "one-two-three-sites"];
 
 /// A part while its blocks are being read.

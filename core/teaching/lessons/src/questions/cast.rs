@@ -51,7 +51,7 @@ impl Cast {
         let is_new = frame
             .node(leader)
             .is_none_or(|node| node.value(&key).is_none());
-        // With its name, the client of the paper's Raft ends after one command.
+        // Lines for the paper's Raft begin with `kv`, because its client ends after one command when it is called by name.
         let (client, prefix) = match system {
             SystemKind::Raft => ("kv", "kv "),
             _ => ("etcdctl", ""),

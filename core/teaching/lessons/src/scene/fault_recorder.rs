@@ -26,7 +26,7 @@ const MAX_CALM_US: Micros = 5_000_000;
 /// The longest fault-free pause before a read of what other nodes were told. Such a read may be stale for ten seconds.
 const MAX_CALM_BEFORE_READ_US: Micros = 12_000_000;
 
-/// The prefix for a request that was answered. A client would have given up after this time.
+/// The prefix that retries a request which succeeded in the recorded run. It stops after 5 s, when a client would have given up.
 const ASK_AGAIN: &str = "retry 5";
 
 /// The faults of a run, and the requests that were typed, up to a time.
@@ -73,7 +73,7 @@ pub struct FaultRecorder {
     workers: BTreeSet<RequestId>,
     /// The typed request that has no answer yet, which is in the last line.
     asked: Option<(RequestId, Vec<String>)>,
-    /// Whether the next request asks for what others were told, or clients do so all the time.
+    /// Whether a read of what other nodes were told may come next, so that the pause before it may last `MAX_CALM_BEFORE_READ_US`.
     reads_all: bool,
     has_exercise: bool,
 }
@@ -409,7 +409,7 @@ impl FaultRecorder {
             ProgramEvent::Printed(output) if output.outcome.is_some() => {
                 let is_answer = |(asked, _): &mut (RequestId, _)| *asked == id;
                 if let Some((_, words)) = self.asked.take_if(is_answer) {
-                    // The repetition waits for this, too.
+                    // The lesson also waits for the answer, so the time until it came must not be added to the next pause.
                     self.now = at;
                     if output.outcome == Some(Outcome::Done) {
                         self.repeat_last_request(&words);

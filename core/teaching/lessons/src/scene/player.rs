@@ -421,7 +421,7 @@ impl ScenePlayer {
     fn begin_again(&mut self, (setup, opening): &(Setup, Opening)) -> Result<(), SceneError> {
         let run = opening.start(setup.clone(), self.scene.seed)?;
         let earlier = std::mem::replace(&mut self.run, run);
-        // All runs together take no longer than one.
+        // All runs of a lesson share one time limit.
         self.limit = self.limit.saturating_sub(earlier.now());
         self.earlier.push(earlier);
         self.console = Console::new();

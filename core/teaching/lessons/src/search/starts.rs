@@ -18,7 +18,7 @@ pub fn question_about(change: RuleChange) -> SearchProblem {
         .unwrap_or_else(|| Searched::question(changes, bounds))
 }
 
-/// A table with a highest term and a longest log, if a change's script is long or has a hand-made message.
+/// The table from which to search, the highest term and the longest log, for a change whose script is long or has a hand-made message.
 fn own_start(change: RuleChange) -> Option<(&'static str, u64, u64)> {
     let (terms, rest) = Fact::Distant.about(change)?.split_once(" terms and ")?;
     let (entries, table) = rest.split_once(" entries from ")?;

@@ -111,7 +111,7 @@ impl Teller {
             Action::WithToken { action: inner, .. } | Action::External { action: inner, .. } => {
                 return self.client(inner);
             }
-            // Commands look up the number of a member first.
+            // Commands list the members by themselves to look up a member's ID, so this request is not a deed of the student.
             Action::Request {
                 request: Request::MemberList(_),
                 ..

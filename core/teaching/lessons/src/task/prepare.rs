@@ -143,7 +143,7 @@ impl Task {
         let mut player = ScenePlayer::of_lines(run, names, self.preparation.clone());
         loop {
             let has_ended = player.advance(|| true).map_err(about_task)?;
-            // A judge begins with the first event.
+            // A judge reads the run from its first event, so the trace must not have dropped any.
             if player.run().trace().dropped() > 0 {
                 let most = player.run().trace().limits().max_events;
                 let reason = format!("the preparation can produce at most {most} events");

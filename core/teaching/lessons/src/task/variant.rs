@@ -72,7 +72,7 @@ impl Task {
         for (index, command) in task.preparation.iter_mut().enumerate() {
             command.text = names.draw(&command.text, (task.seed, index));
             if let Some(definition) = command.text.strip_prefix("let ") {
-                // This only notices a file's own `random`. Mistakes are reported when the line is played.
+                // The definition matters here only if it redefines `random`. Errors in it are reported when the line is played.
                 names.define(definition).ok();
             }
         }

@@ -153,7 +153,8 @@ pub fn hidden_keys(frame: &Frame, shown: &[Rc<[u8]>]) -> usize {
     frame.nodes.iter().map(hidden).max().unwrap_or(0)
 }
 
-/// The keys that were written last. A server of Redis that has lost its data can be the newest; then the others count.
+/// The keys that were written last. If the most up-to-date node has none, as when a Redis server has lost its data, these are the keys of
+/// the node that has the most.
 #[must_use]
 pub fn newest_keys(frame: &Frame, max: usize) -> Vec<Rc<[u8]>> {
     let keys = recent_keys(frame, max);

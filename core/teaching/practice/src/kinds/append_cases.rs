@@ -90,8 +90,8 @@ struct Plan {
 }
 
 impl AppendCase {
-    /// The number of entries in the request. A quarter of the requests with either answer to either of the first two
-    /// parts are heartbeats.
+    /// The number of entries in the request. Heartbeats make up a quarter of the requests that succeed, that fail, that change the
+    /// follower's term and that do not, so being a heartbeat gives no answer away.
     fn entries(self, dice: &mut Dice) -> usize {
         let is_heartbeat = match self {
             Self(_, Trap::ExtraEntries) => true,

@@ -66,7 +66,7 @@ impl Case for Flaw {
     }
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
-        // These are drawn first, because a flaw would otherwise go with larger tables.
+        // The table's size is drawn first, because impossible tables would otherwise tend to be larger than possible ones.
         let terms = 3 + dice.position(2);
         let shortest = 3 + dice.position(2);
         let entries = 3 * shortest + 2 + dice.position(4);

@@ -68,7 +68,7 @@ impl Session {
             |verdict: &Verdict| matches!(verdict, Verdict::Violated { at, .. } if *at == id);
         let mut verdicts = self.console.observer().verdicts();
         let violated = verdicts.find(|(_, verdict)| is_violation(verdict));
-        // These events only report a table: no node has won an election, for example.
+        // The events caused by loading a table only report the loaded state, so they must not be told as if a node had won an election.
         let loaded_at = self.run().frame().loaded_at();
         let sentence = match event.kind {
             EventKind::Node { .. } if loaded_at.is_some() && event.cause() == loaded_at => {

@@ -30,7 +30,7 @@ impl Session {
             .collect()
     }
 
-    /// The count, while its moment is shown.
+    /// The tally of the futures that have been run so far, while the moment from which they start is shown.
     pub(crate) fn forecast(&self) -> Option<Rc<Forecast>> {
         let shown = (self.branch(), self.playback.shown());
         self.futures.forecast(shown).map(Rc::new)
@@ -108,7 +108,7 @@ impl Session {
         self.start_work(Work::ActivateBranch(Deferred::Nothing))?;
         self.finish_opening()?;
         self.announce_branch(&[], &words::futures::outcome(future.outcome).text());
-        // The panel has its own way back.
+        // The notice about the new branch is not needed, because the panel of futures has its own way back to the original run.
         self.notice = None;
         pass_time(self.branches.run_mut(), at);
         self.act_now(actions)?;

@@ -19,7 +19,7 @@ use super::time::playback::{repeat, replay_target};
 use super::undo_stack::{Begun, Checkpoint, Ending, States};
 
 impl Session {
-    /// Remembers the state before a command that may act. Without a `kind`, its action names it.
+    /// Remembers the state before a command that may act. If `kind` is `None`, the undo step is named after the action that is taken.
     pub(crate) fn remember(&mut self, kind: Option<Undoable>) {
         self.finish_undo_step();
         self.undo.begun = self.remote.is_none().then(|| Begun {
@@ -252,7 +252,7 @@ impl Session {
                 .action(*index)
                 .is_some_and(|(_, receipt)| receipt.events.start >= start)
         };
-        // Without its machine, a new member of etcd would stay behind as a voter that nobody sees.
+        // A join is undone together with the MemberAdd before it. Otherwise etcd would keep a voter that has no machine and is not drawn.
         let (earlier, instant) = shown.split_at(shown.partition_point(|it| it.at < last.at));
         let joins = matches!(instant[0].action, Action::Join { .. });
         let asked = earlier.last().filter(|it| {

@@ -92,7 +92,7 @@ fn check(mut exercise: Exercise, page: PageView) -> Vec<ExamEffect> {
     exercise.feedback = Some(feedback.clone());
     let advance = Advance::Practised(Rc::clone(&exercise.question), feedback);
     let mut effects = vec![ExamEffect::Update(Screen::Practice(Rc::new(exercise)))];
-    // On a projector, this is the answer of a class.
+    // On a projector the whole class has answered, so the answer does not count towards the user's own progress.
     if page != PageView::Presenting {
         effects.push(ExamEffect::Record(advance));
     }

@@ -158,7 +158,8 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
         .nodes
         .iter()
         .map(|node| {
-            // A majority has it in their logs before the first one applies it.
+            // A majority stores a write before any node applies it, so a node that has stored all committed entries
+            // shows the leader's value.
             let newest = if node.role().is_some() {
                 leader.filter(|leader| node.commit < leader.commit && node.synced >= leader.commit)
             } else {

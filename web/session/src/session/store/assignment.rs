@@ -57,7 +57,7 @@ impl Store {
         let assignment =
             Assignment::parse(text).map_err(|error| CommandError::Assignment(error.to_string()))?;
         self.open_linked_assignment(&assignment.to_fragment(), view);
-        // Only the teacher has the file, and needs the link for the class rather than that of a trial.
+        // Only the teacher has the file. The name from any trial run is cleared, so that the link is the one to give to the class.
         self.assignment(AssignmentCommand::ChangeStudent, view)
     }
 

@@ -16,7 +16,7 @@ use super::saving::cover_fragment;
 impl Store {
     /// Connects to the process that serves the app, if it lets phones vote.
     pub(super) fn connect_class(&self) {
-        // A figure in the manual must not become a second projector.
+        // An app that is embedded in the manual must not connect, or the class would have two presenters.
         if !browser::is_served_for_class() || self.view().page == PageView::Embedded {
             return;
         }

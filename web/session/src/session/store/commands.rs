@@ -40,7 +40,7 @@ impl Store {
             view.lecture.end_blank();
             browser::scroll_to_top();
         }
-        // A frame shares its history with the page around it, so it adds no entries.
+        // An iframe shares its browser history with the page around it, so an embedded app adds no entries.
         if properties.follows_address {
             self.0.address_bar.accept();
         } else if has_moved && view.page != PageView::Embedded {

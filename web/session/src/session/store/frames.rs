@@ -20,7 +20,7 @@ const BUDGET_MS: f64 = 6.0;
 /// display, that leaves out every second frame.
 const REST_MS: u32 = 30;
 
-/// A browser whose frames are further apart than this, in ms, has none to leave out.
+/// If frames are already further apart than this, in ms, the browser is slow, and the loop does not rest between them.
 const SLOW_FRAME_MS: f64 = 55.0;
 
 impl Store {

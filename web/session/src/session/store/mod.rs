@@ -460,7 +460,7 @@ fn update_picture(view: &mut View, session: &mut Session) {
         .picture_choice
         .observer(view.setup.system_kind())
         .filter(|node| !is_real && session.playback.frame().node(*node).is_some());
-    // The console and the tools know everything.
+    // The drawer closes when the view narrows to one node's knowledge, because the console and the tools reveal the whole cluster.
     view.drawer
         .take_if(|_| seen_by.is_some() && session.seen_by.is_none());
     session.seen_by = seen_by;

@@ -146,7 +146,8 @@ impl Store {
 
     /// Opens the screen or the search that covers the run, and returns whether the address names one.
     pub(super) fn open_cover(&self, fragment: &str, view: &mut View) -> bool {
-        // Words are read as they were typed, whereas a name loses the full stop of a sentence around its link.
+        // Search words are read from the fragment exactly as typed. A name is read from the trimmed fragment, because a link at the end of
+        // a sentence may have picked up the full stop.
         let typed = SearchRequest::from_fragment(&browser::whole_fragment());
         view.search = typed
             .filter(|request| matches!(request, SearchRequest::Words(_)))

@@ -111,7 +111,7 @@ impl RunCopies {
         session.playback.show_with_replies(run, shot.moment());
         // The lesson does not override a view that was chosen for all its pictures.
         view.picture_choice.forget_lesson();
-        // The phases pass over most writes of simulated clients, one of which may be the subject.
+        // A run with simulated clients is not captioned by its phases, which skip most of their writes and so may miss the video's subject.
         if is_film && shot.text.is_none() && session.playback.frame().workload.clients == 0 {
             let directions = session.directions();
             session

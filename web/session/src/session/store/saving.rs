@@ -22,7 +22,7 @@ impl Session {
         self.coursework.is_open() || matches!(self.work, Some(Work::Scene(_)))
     }
 
-    /// Whether address and database get the run by themselves.
+    /// Whether the run is saved automatically, both in the address and in the browser's database.
     pub(super) fn is_kept(&self) -> bool {
         self.remote.is_none() && !self.origin.has_real_data()
     }

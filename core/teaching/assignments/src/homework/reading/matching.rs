@@ -123,7 +123,7 @@ impl<'a> Matching<'a> {
         for (value, holders) in
             self.sharing(&|row| row.keys.iter().map(|key| key.value.clone()).collect())
         {
-            // Under one address, a student may well type a name in two ways.
+            // Rows with the same mail address need only similar names, because a student may well type a name in two ways.
             let are_alike = if value.contains('@') {
                 Name::resembles
             } else {

@@ -163,7 +163,7 @@ impl Entry<'_> {
             .headings
             .iter()
             .any(|heading| vocabulary::meaning(heading).is_some());
-        // A line above the link, which leaves a note, is as likely to be a greeting or a title as a name.
+        // The reader adds a note when it takes a name from the line above a link. Such a line is as likely to be a greeting or a title.
         let is_signed = people == 1
             && (class.notes.is_empty() || !class.headings.is_empty() || is_generic(self.stem()));
         let full_names = class

@@ -110,7 +110,7 @@ fn clause(label: &str, heading: &str, cell: &str) -> Result<String, Wording> {
     };
     let noun = if is_number(label) { "node " } else { "" };
     Ok(match cell {
-        // The node exists even so, and is refused if it needs a timeout.
+        // A node without a number in its cell still belongs to the cluster. The question is refused later if that node needs a timeout.
         _ if cell.is_empty() || is_one_of(cell, "- – — up alive running follower") => {
             format!("{noun}{label} is listed")
         }

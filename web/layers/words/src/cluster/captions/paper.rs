@@ -57,7 +57,7 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                     ..
                 },
         }) => Some(phrase!(rule_changes::Leads, node, term)),
-        // etcd keeps its catalog on its disk.
+        // The sentences for etcd do not fit here, because they assume that a node keeps its catalog on disk.
         Sentence::ClusterStarted { .. }
         | Sentence::Quiet(_)
         | Sentence::Crashed { .. }
@@ -80,7 +80,7 @@ fn message(packet: &Packet) -> Option<Phrase> {
     Some(match as_shown(SystemKind::Raft, packet).kind {
         MessageKind::Heartbeat => messages::with_heartbeat(VOICE).into(),
         MessageKind::HeartbeatResponse => messages::with_heartbeat_response(VOICE).into(),
-        // The reason can also be the term of the request.
+        // Unlike the words for etcd, these name no mismatched index, because the request may have been rejected for its stale term.
         MessageKind::AppendResponse if packet.reject => paper::with_rejection().into(),
         _ => return None,
     })

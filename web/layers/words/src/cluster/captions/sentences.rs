@@ -126,7 +126,7 @@ fn configured(voice: Voice, node: NodeId, configuration: &Configuration) -> Phra
             voting = voters.len(),
             learning
         ),
-        // The old majority and the new one are no topic yet.
+        // If voters are only added, the sentence just names them, and does not bring up the two majorities of joint consensus.
         _ if only_adds => sentences::new_voters(voice, names(&new)),
         _ => phrase!(
             sentences::JointConsensus,

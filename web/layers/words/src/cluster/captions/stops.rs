@@ -56,7 +56,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         ) if setup.system_kind().is_alternative() && output.outcome == Some(Outcome::Unknown) => {
             systems::client_cannot_tell(*at)
         }
-        // Only the catalog tells whether a key belongs to a lock. Readers of the library do not queue.
+        // Only the catalog tells whether a key belongs to a lock. The voice that explains etcd as a library does not speak of queues.
         Highlight::Narrated(Sentence::StartedWatch { key, from: 1.., .. }, _)
             if voice == Voice::Technical
                 && stop.is.has_lock(key).is_some()

@@ -223,9 +223,10 @@ fn note_pipelining(walk: &mut Walk<'_>) {
     }
 }
 
-/// What a leader does without a reply to its entries.
+/// Explains what a leader does in a step that no reply to its AppendEntries has triggered.
 pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
-    // Only replies raise a follower's matchIndex or cause a retry, so Consul has handled some that waited.
+    // Only replies raise a follower's matchIndex or cause a retry. If either has happened, Consul has handled several queued replies in
+    // this step, which no single rule explains.
     let has_replies = walk.step.progress_before.iter().any(|before| {
         let after = walk.step.progress(before.peer()).1;
         let is_sent_to = walk

@@ -24,7 +24,7 @@ fn shortened(walk: &Walk<'_>) -> Option<String> {
     )
 }
 
-/// A crash between the two writes, or a start with a snapshot.
+/// Explains a crash between saving a snapshot and shortening the log, or a start from a snapshot.
 pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     let node = walk.node;
     let after = walk.after;

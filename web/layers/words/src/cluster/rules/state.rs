@@ -63,7 +63,8 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
     let Some(applied) = change("lastApplied", before.applied, after.applied) else {
         return outcome;
     };
-    // Without an outcome, only a disk write can have held the entries back. Anything else is more than one step.
+    // If the rest of the step has no explanation, the entries must have been committed earlier and have waited for a disk write. If
+    // commitIndex has changed even so, several steps have been merged into this one.
     let is_single = outcome.is_some() || before.commit == after.commit;
     let is_loaded = walk.is_paper() && walk.deciding == Some(Rule::KeepLog);
     if walk.deciding == Some(Rule::Install) || is_loaded || !is_single {

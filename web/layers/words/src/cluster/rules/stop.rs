@@ -1,4 +1,4 @@
-//! The rule of a stop. It is that of its step of Raft, except that a read or a leader's own disk write has no such step.
+//! The rule that explains a stop. It is the rule of the stop's Raft step, except that a read or a leader's own disk write has no such step.
 
 use glassraft_explanation::stop::{Highlight, ReadStep, Stop, Verdict};
 use glassraft_raft::RuleChanges;

@@ -207,7 +207,8 @@ fn notes_of(sentences: &[Wording]) -> Vec<Phrase> {
         .collect()
 }
 
-/// The three questions, the one about the entry in focus, and further ones unless they give an answer away.
+/// The cards on whether Raft can reach the logs, who can lead and what survives, and the card for the entry in focus. Further cards follow
+/// only if no answer is covered, because they could give it away.
 pub fn cards(draft: &TableDraft) -> Vec<Card> {
     let answered = &draft.answered;
     let cell = draft.asked.or_else(|| draft.focus()).and_then(Asked::cell);

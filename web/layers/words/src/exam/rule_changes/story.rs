@@ -113,7 +113,7 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
             (told.reduce(Phrase::then), Vec::new())
         }
     };
-    // Only the sentence about a correct step gives its own reason.
+    // The rule is stated separately, except where a sentence explains the correct node's step, because that already gives the reason.
     let rule = match (side, &telling) {
         (0, _) => Some(description(change.into())),
         (_, Some(_)) => None,

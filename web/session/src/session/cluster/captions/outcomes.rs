@@ -23,8 +23,8 @@ enum Next {
 }
 
 impl Session {
-    /// Where things stand at the shown moment. A lesson or a task may ask about just that, one node does not know it, and the app
-    /// cannot see the logs and links of a real cluster.
+    /// Where things stand at the shown moment. `None` in a lesson or a task, which may ask about just that; while only one node's knowledge
+    /// is shown; and for a real cluster, whose logs and links the app cannot see.
     pub(crate) fn standing(&self) -> Option<Rc<Standing>> {
         let is_real = self
             .remote
@@ -189,7 +189,7 @@ impl Session {
         }
     }
 
-    /// The first election is not the user's doing and has no outcome, so skipping leads to the rest that follows it.
+    /// The first election is not the user's doing and has no outcome, so skipping leads to the moment at which the cluster is at rest.
     fn skip_first_election(&mut self) {
         if self.needs_branch() || self.run().action_count() > 0 {
             return;

@@ -86,7 +86,7 @@ impl Session {
         flights.collect()
     }
 
-    /// The console lines that repeat the last test with other neighbours. Programs hear these only after a start.
+    /// The console lines that repeat the last test with another topology. They restart all programs, which are told it only after a start.
     pub fn test_with(&self, topology: Topology) -> Option<String> {
         let mut workload = self.run().frame().last_test.as_deref()?.clone();
         workload.maelstrom.topology = topology;

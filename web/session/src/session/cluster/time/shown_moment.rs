@@ -79,7 +79,7 @@ impl Picture {
 
     /// After a jump, shows the replies that playing up to this moment would have left.
     pub(crate) fn recall_replies(&mut self, trace: &Trace) {
-        // Only the frame of its own moment tells whether a reply belongs to a workload.
+        // No replies are recalled during a workload, because only the frame at the time of a reply tells whether a simulated client got it.
         if self.frame.workload.clients > 0 {
             return;
         }

@@ -147,7 +147,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     }
     let committed = steps.iter().find(|(_, name)| *name == StepName::Committed);
     let applied = committed.and_then(|(moment, _)| applications(run, *moment, &written));
-    // The first catalog changes with the commit.
+    // The first node applies the write as it is committed, so that needs no step of its own.
     let later = applied.iter().flatten().skip(1);
     steps.extend(later.clone().next().into_iter().chain(later.last()));
     // Slides and handouts have only the steps, so these include a fault that comes between two of them.

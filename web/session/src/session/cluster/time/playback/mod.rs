@@ -107,7 +107,7 @@ impl Playback {
         self.live
     }
 
-    /// The last event, if no time has passed since. A video or a phase only passes through such moments.
+    /// The last event, if no time has passed since. `None` in a video or a played phase, which pass such moments without stopping at them.
     pub(crate) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
         if self.now() != self.frame().at

@@ -93,7 +93,7 @@ fn short_names(paths: &[String]) -> anyhow::Result<Vec<String>> {
         let names = own
             .filter(|part| matches!(part, Component::Normal(_)))
             .map(|part| part.as_os_str().to_string_lossy());
-        // The opener would skip a hidden name, but these were asked for.
+        // The opener skips names that begin with a dot. The user has named these paths explicitly, so their dots are removed.
         names
             .map(|name| name.trim_start_matches('.').to_owned())
             .collect::<Vec<_>>()

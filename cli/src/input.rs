@@ -188,12 +188,13 @@ impl Encoding {
             Self::Utf16Be => (b"\0\n", 2),
         };
         let last = end[end.len() - 1];
-        // The line is still too long after an incomplete character at its end is cut off.
+        // The limit allows for one more character, so that an overlong line is still too long once an incomplete character at its
+        // end has been cut off.
         let limit = (MAX_LINE_BYTES + MAX_CHARACTER_BYTES) * unit_bytes;
         let mut reader = reader.take(limit as u64);
         loop {
             let read = reader.read_until(last, line)?;
-            // In UTF-16, the bytes of an end can also belong to two characters.
+            // In UTF-16, the two bytes of `\n` can also be the halves of two neighbouring characters, so they must be aligned.
             if line.len().is_multiple_of(unit_bytes) && line.ends_with(end) {
                 return Ok(false);
             }

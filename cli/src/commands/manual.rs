@@ -60,7 +60,7 @@ pub(crate) fn page_in(address: &str) -> Option<&str> {
         .split('#')
         .next()
         .filter(|it| it.ends_with(".html"))?;
-    // A link to a run has parameters, whatever its host calls the folder.
+    // A link to a run may also be hosted in a folder called `manual`, but unlike a page it has parameters.
     path.rfind("manual/")
         .map(|at| &address[at..])
         .filter(|page| !page.contains('='))

@@ -169,7 +169,7 @@ impl ProgramPlayer {
         let delay_us = match rating {
             Some(Rating::Uncertain) if self.load.is_self_inflicted() => None,
             Some(Rating::Uncertain) => return self.doubt(reason),
-            // The figures allow for the load that they notice, but a single stall can escape them.
+            // The test's figures allow for a busy computer if they notice one, but they can miss a single stall.
             Some(_) => {
                 let noticed = self
                     .player

@@ -63,7 +63,7 @@ pub(crate) struct ProgramPlayer {
     is_behind: bool,
     /// Why the run has refused to record what a program did.
     pub(super) refusal: Option<ActionError>,
-    /// The number of events that the programs know.
+    /// How many events of the run have been passed on to the programs.
     told: u64,
     /// The temporary folder of the programs, which is deleted only after they have ended.
     _folder: TempDir,

@@ -150,7 +150,7 @@ impl Trials {
                     first += length;
                     continue;
                 }
-                // A line that is impossible without another would end its fault too early.
+                // No line may be impossible here: the rest of its step would be skipped, which would end that fault too early.
                 match self.count_broken(&shorter, &plan, 0)? {
                     broken if broken >= times.max(TRIES / 2) => {
                         plan = shorter;

@@ -86,7 +86,7 @@ pub(super) struct Room {
     screens: u64,
     /// The votes on the questions of the present lesson, by name.
     ballots: BTreeMap<String, Ballot>,
-    /// The lesson before this one with its ballots, so that one key too many in a lecture costs no votes.
+    /// The previous lesson with its ballots, so that no votes are lost if the lecturer moves on by mistake and comes back.
     previous: Option<(String, BTreeMap<String, Ballot>)>,
     /// The number of ballots so far.
     numbered: u64,
@@ -289,8 +289,8 @@ impl Room {
             .is_none_or(|ballot| ballot.phase == VotePhase::Done)
     }
 
-    /// The number of phones in the class. One that sleeps is in it for two questions, and one that has answered and
-    /// left until the vote closes.
+    /// The number of phones in the class. A disconnected phone counts until it has missed two questions, and one that has
+    /// answered and then left counts until the vote closes.
     fn size(&self) -> usize {
         let votes = self.open_votes();
         let has_answered = |id| votes.is_some_and(|it| it.contains_key(id));

@@ -130,7 +130,7 @@ fn described(kind: Kind, file: &str, language: &Language) -> Vec<Entry> {
             let names = words.split([',', '、', '，']);
             found.names.extend(names.map(|name| name.trim().to_owned()));
         }
-        // As names, the inflections of one word would count as so many mentions of it.
+        // The inflections are indexed as a paragraph, because as names each would count as a separate mention of the same word.
         found.paragraphs.extend(part("forms").cloned());
         Some(found)
     };

@@ -250,7 +250,7 @@ impl Judge<'_> {
             all += self.weights[at];
             words += self.concepts[at].share * likelihood.ceil();
         }
-        // The more words agree, the less likely that is chance, and the more others a question may have.
+        // The more words match, the less likely the match is chance, so a smaller share of the query needs to be covered.
         let needed = match label.map_or(0.0, |row| self.shared_words(row)) + words {
             ..2.5 => 0.67,
             ..4.5 => 0.5,
@@ -258,7 +258,7 @@ impl Judge<'_> {
             _ => 0.36,
         } - self.leeway;
         let is_repeated = |row| self.is_quoted(row) || self.leeway > 0.0 && self.is_asked(row);
-        // A wish such as "go back" may come with any amount of chat.
+        // A request for a control, such as "go back", counts however many other words surround it in the query.
         let is_described = is_on_screen && rows.iter().any(|row| self.is_asked(row));
         if covered <= needed * all && !label.is_some_and(is_repeated) && !is_described {
             return None;
@@ -282,7 +282,7 @@ impl Judge<'_> {
             let mention = |row: &&Row| {
                 row.1[at].likelihood
                     * match row.0.field {
-                        // Every pause repeats the context.
+                        // Every pause of a lesson has the same context, so counting it would favour lessons with many pauses.
                         Field::Context => 0.0,
                         Field::Paragraph(_) => 0.3,
                         Field::Name | Field::Question(_) => 1.0,

@@ -3,7 +3,8 @@
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-/// What cutting would lose: "won't" would be about winning, and people ask about the signs that they see in the app.
+/// Replacements for what splitting into words would lose: "won't" would become "won", and the symbols of the app, which people
+/// ask about, would vanish.
 const SPELLED_OUT: [(&str, &str); 6] = [
     ("won't", "not"),
     ("won’t", "not"),

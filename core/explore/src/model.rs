@@ -117,7 +117,7 @@ pub(crate) struct Model {
     pub(crate) transitions: Memo<Transition>,
     /// What can still matter of a message, by the stance of its receiver and the message.
     pub(crate) essences: Vec<Vec<Option<Id>>>,
-    /// The next past, by a past and evidence.
+    /// The history that results from adding the evidence of a transition to one of the `pasts`.
     pub(crate) recorded: Memo<Id>,
     /// What remains of a past, by the past and the lowest term that a node can lead.
     pub(crate) forgotten: Memo<Id>,

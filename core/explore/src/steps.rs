@@ -177,7 +177,8 @@ impl<'a, V: Visitor> Steps<'a, V> {
         let Some(message) = self.pending.pop() else {
             return self.finish();
         };
-        // The first way to a state is the one that is shown. It reads best with few requests, all of them answered.
+        // The first path found to a state is the one that is shown, and it reads best with few requests, all of them answered. So
+        // a request is first tried as lost, and a reply as delivered.
         let is_reply = self.model.addresses[message as usize].reply_term.is_some();
         for arrives in [is_reply, !is_reply] {
             if arrives {

@@ -72,7 +72,7 @@ struct Search {
     writes: Vec<Write>,
     /// The writes that timed out, by whether they append, by length and by text.
     uncertain: BTreeMap<(bool, usize), BTreeMap<Bytes, usize>>,
-    /// The number of each sequence of uncertain writes, by that of its beginning and by its last write.
+    /// Numbers each sequence of uncertain writes. The key is the number of the sequence without its last write, and that write.
     sequences: BTreeMap<(usize, usize), usize>,
 }
 

@@ -59,7 +59,7 @@ pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             .iter()
             .map(|file| (file, report::junit(graded)));
         for (file, text) in json.chain(junit) {
-            // Only the first writing can replace a file of the user.
+            // Only the first write can replace a file of the user's, so only that one says so. Later writes replace our own report.
             let written = if graded.is_empty() {
                 save::replacing(file, text?.as_bytes())
             } else {

@@ -207,7 +207,8 @@ pub(super) struct Driver {
     open: HashMap<u64, Open>,
     /// The tickets of requests and streams.
     tickets: HashMap<RequestId, u64>,
-    /// The commands of callers that have ended, until the addresses of the nodes follow.
+    /// The callers whose commands have all ended. Their replies wait until `processes` has told the nodes' listeners of any crash
+    /// or restart that the commands caused.
     ended_lines: Vec<Lines>,
 }
 
@@ -426,7 +427,7 @@ impl Driver {
         let Some((named_node, line)) = lines.waiting.pop_front() else {
             return self.ended_lines.push(lines);
         };
-        // The node of the line before may have been killed by it.
+        // The default node is chosen anew for each line, because the previous line may have killed the node that it ran at.
         let node = named_node.unwrap_or_else(|| prompt_node(self.run.frame()));
         self.console.set_prompt_chosen(named_node.is_some());
         lines.running = self.console.submit(&mut self.run, node, &line);

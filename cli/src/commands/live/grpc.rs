@@ -220,8 +220,8 @@ async fn carry(
     let mut has_ended = false;
     let mut open_requests = 1_u64;
     loop {
-        // A client of a keep-alive stream may end its side at once, and still wait for responses. The
-        // watchers of a stream stay.
+        // A client may close its side of a stream at once and still wait for responses. A keep-alive stream then ends when all
+        // its requests are answered, whereas a watch stream stays open.
         if has_ended && kind == KEEP_ALIVE && open_requests == 0 {
             return Ok(());
         }

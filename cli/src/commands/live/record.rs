@@ -95,7 +95,8 @@ fn open_file(path: &Path, first_line: String) -> anyhow::Result<Record> {
              original. The original recording has been kept as {}",
             kept.display()
         );
-        // The file is replaced as a whole, so that no run is lost in between. A link to it stays one.
+        // A rename replaces the file atomically, so that a crash cannot lose the run. The path is resolved first, so that a
+        // symbolic link to the file is not replaced itself.
         let path = &fs::canonicalize(path)?;
         let new = free_name(path, "new");
         let mut written = File::create_new(&new)?;
@@ -226,7 +227,7 @@ pub(super) fn resume(log: &PackedLog) -> anyhow::Result<Resumed> {
         // The log already contains these actions.
         drop(run.take_actions());
     }
-    // The last actions may all have the same time. No other follows then.
+    // The follower holds back the actions of the last known instant in case more follow. The log has ended, so release them.
     follower.extend([], follower.end() + 2);
     follower.advance(&mut run, Micros::MAX, || false)?;
     drop(run.take_actions());

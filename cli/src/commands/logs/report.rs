@@ -24,7 +24,7 @@ pub(super) fn report(reading: &Reading, answered: &Answered) -> String {
         .extend(other_readings(reading).map(|sentence| sentence + "\n\n"));
     layout.grid(reading, &report.reach);
     layout.paragraphs(reading.remarks());
-    // So far, the text has said which number each label has.
+    // The text above has explained which node each label stands for, so the rest can call the nodes by their labels.
     layout.names = Names::of(reading.labels());
     layout.heading("Can Raft reach these logs?");
     layout.possibility(report);

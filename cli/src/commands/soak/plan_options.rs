@@ -247,7 +247,8 @@ fn set_rate(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
 }
 
 fn set_latency(plan: &mut Plans, value: &str) -> anyhow::Result<()> {
-    // Maelstrom's option has no unit. No message here takes no time.
+    // Maelstrom's option has no unit, so a bare number means milliseconds. A latency of 0 is raised to 1 µs, because every
+    // simulated message takes some time.
     let typed =
         notation::parse_range(value).or_else(|| notation::parse_range(&format!("{value}ms")));
     let mut range = typed.ok_or_else(|| {

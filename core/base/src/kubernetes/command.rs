@@ -90,7 +90,7 @@ fn managers(object: &Value) -> Option<&Vec<Value>> {
     object.pointer("/metadata/managedFields")?.as_array()
 }
 
-/// The manager that is new, or else the one that has written again.
+/// The entry of `managedFields` for the latest write: one that `previous` lacks, or else one whose manager has written again.
 fn last_manager<'a>(object: &'a Value, previous: Option<&Value>) -> Option<&'a Value> {
     let now = managers(object)?;
     let Some(before) = previous.and_then(managers) else {
@@ -110,6 +110,6 @@ fn last_manager<'a>(object: &'a Value, previous: Option<&Value>) -> Option<&'a V
     };
     differs(&["manager", "subresource"])
         .or_else(|| differs(&["manager", "subresource", "time"]))
-        // Kubernetes notes no time for the number of replicas.
+        // Kubernetes records no time for writes to `scale`, so only a changed number of replicas reveals another one.
         .or_else(again)
 }

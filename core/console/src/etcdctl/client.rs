@@ -231,7 +231,7 @@ impl ClientState {
             && run.setup().behaviour.has(Change::EndpointFailover)
             && let Some(dial) = self.options.dial(login)
         {
-            // After an impossible call, the endpoints would pass to the next client.
+            // The endpoints apply to the next call in the run. If this call were refused, another client's call would get them.
             run.check(&call)?;
             run.act(dial.action())?;
         }

@@ -375,7 +375,7 @@ fn event_line(id: EventId, event: &Event) -> String {
         Request::Txn(txn) => ObjectWrite::of(txn),
         _ => None,
     };
-    // The transaction comes last.
+    // The transaction is the last part of the line, so everything from `txn:` on can be replaced by its purpose.
     match (write, line.split_once(" txn:")) {
         (Some(write), Some((start, _))) => format!("{start} {write}"),
         _ => line,

@@ -181,7 +181,7 @@ pub(crate) fn unhealthy_reason(run: &Run, on: NodeId) -> String {
         }
     }
     connected.sort();
-    // With this node, they are a majority even after one more has joined.
+    // This many connected peers, together with this node, are a majority even after one more voter has joined.
     let needed = voters.len().div_ceil(2);
     let Some(since) = connected.get(needed.saturating_sub(1)) else {
         // A member at the address of no node cannot start.

@@ -123,7 +123,8 @@ impl<'a> Machines<'a> {
         Ok(())
     }
 
-    /// Applies an action. The memos are saved first, because a branch that begins at an event has no later action.
+    /// Applies an action. The memos are saved first, because a branch of the run that forks at one of the action's events would
+    /// lack whatever is recorded after the action.
     pub(crate) fn act(&mut self, action: Action) -> Result<(), String> {
         self.run.check(&action).map_err(|error| error.to_string())?;
         self.save()?;

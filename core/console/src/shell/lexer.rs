@@ -58,7 +58,7 @@ pub(super) struct Lexeme {
 }
 
 impl Lexeme {
-    /// The text to compare with keywords and operators. Any word with quotes is just a quotation mark.
+    /// The text to compare with keywords and operators. A word with quotes is neither, so it yields `"`, which matches none.
     pub(super) fn bare(&self) -> &str {
         if self.quotes.is_empty() {
             &self.token.text

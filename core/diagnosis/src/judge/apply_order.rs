@@ -120,7 +120,8 @@ impl Judge<'_> {
         may_skip
     }
 
-    /// A no-op entry begins its term. A positive number is a tester's command, unless the leader had it from the start.
+    /// Whether a committed entry may be a no-op, which is always the first entry of its term. A positive number is taken for a
+    /// command of the tester, unless the leader's first request already reached its index.
     fn may_be_no_op(&self, index: Index, (term, command): (Term, CommandId)) -> bool {
         let is_number = self
             .test

@@ -209,7 +209,8 @@ impl Judge<'_> {
         };
         let stated = self.reign(term).logs.get(&leader).copied();
         let elected_with = stated.filter(|log| log.index == 0 || self.can_have(leader, *log));
-        // A leader reveals its log only later, which may show the harm of a departure but must not create the first finding.
+        // Later requests reveal more of the leader's log. They may show the harm done by a departure from Raft that was already
+        // found, but the first finding must rest on what had been sent up to this line.
         let entries = if self.verdict.departures.is_empty() {
             self.entries()
         } else {
@@ -315,7 +316,7 @@ impl Judge<'_> {
                 .log
                 .item(index, &self.test.items)
                 .is_some_and(|item| item.command == command);
-        // A lab may translate its commands, but not one that other nodes apply as it is.
+        // A lab may convert commands before it applies them, but that excuses nothing if the committed one is applied unchanged elsewhere.
         let is_plain = |(_, committed): &(Term, CommandId)| {
             !self.scope.skips_entries
                 && self.has_plain_apply

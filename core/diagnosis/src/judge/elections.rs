@@ -14,7 +14,8 @@ use crate::verdict::Property;
 const UNSAVED_VOTE: &str = "vote-unsynced";
 
 impl Judge<'_> {
-    /// A vote that was never set is missing from the saves however well the lab saves, so persistence is the wrong lead.
+    /// Drops the findings about unsaved votes if the lab fails to set votedFor at all. Such a vote is missing from the saves even
+    /// if persistence is correct, so these findings would mislead.
     pub(super) fn excuse_saves_of_unset_votes(&mut self) {
         if self.leaves_vote_unset {
             self.verdict

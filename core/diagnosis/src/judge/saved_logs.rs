@@ -120,7 +120,7 @@ impl Judge<'_> {
         })
     }
 
-    /// The saved entry at an index, if no leader has it there or after that entry.
+    /// The saved entry at an index, if no leader has it at that index, or with the same preceding entry.
     fn misplaced(&self, node: usize, index: Index) -> Option<EntryId> {
         let own = &self.nodes[node];
         let items = &self.test.items;

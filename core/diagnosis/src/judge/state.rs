@@ -28,7 +28,7 @@ pub(super) struct Scope {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Acknowledged {
     pub(super) any: Index,
-    /// The highest acknowledged index, if the leader's own term has reached it, or else 0.
+    /// The highest acknowledged index whose entry is of the leader's own term, or 0 if there is none.
     pub(super) own_term: Index,
 }
 
@@ -53,7 +53,7 @@ pub(super) struct Leadership {
     /// The highest index that the leader has been entitled to commit, and the highest that it has called committed.
     pub(super) entitled: Index,
     pub(super) announced: Index,
-    /// What each follower has acknowledged, and what of that the leader can know.
+    /// What each follower has acknowledged in the replies that it has sent, and in those that have reached the leader.
     pub(super) sent_back: BTreeMap<usize, Acknowledged>,
     pub(super) arrived: BTreeMap<usize, Acknowledged>,
 }

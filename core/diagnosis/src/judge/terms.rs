@@ -18,7 +18,8 @@ impl Judge<'_> {
         self.reading.term.is_some() && !own.is_save_unreadable && own.saved_term < Some(term)
     }
 
-    /// Whether the latest save may have this vote or have left its term. Taking the term's leader for the vote is harmless.
+    /// Whether the latest save may contain this vote, or is already of a later term. A saved vote for the leader of the term
+    /// counts too, because it is harmless.
     pub(super) fn may_have_saved_vote(&self, node: usize, term: Term, candidate: usize) -> bool {
         let own = &self.nodes[node];
         let is_for = |other: usize| own.saved_vote == Some(other as i64);
@@ -107,7 +108,8 @@ impl Judge<'_> {
         }
     }
 
-    /// Checks the term of a node after a restart. A request may be late, but not from before a crash.
+    /// Checks the term in which a node stands after a restart. A RequestVote may be sent late, with an old term, but it cannot
+    /// stem from before the crash.
     pub(super) fn check_term_after_restart(&mut self, node: usize, term: Term) {
         let own = &self.nodes[node];
         let Some(before) = own.before_crash else {

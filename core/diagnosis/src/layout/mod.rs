@@ -74,7 +74,7 @@ fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Interpretation> {
             }
         }
     }
-    // If node 1 wins term 1 and only one of the two is saved, that may be either.
+    // If node 1 wins term 1 and the lab saves only one of currentTerm and votedFor, the saved 1 may be either of them.
     let may_be_vote = givens.term == Told::Nothing
         && readings
             .iter()

@@ -246,7 +246,7 @@ fn report_majorities(run: &Run<'_>, mut node: Node, notes: &mut Notes) -> bool {
         first.node,
         counted(count, "term")
     );
-    // Without returns, the votes may have been lost on their way.
+    // If the trace does not record when replies arrive, the votes may have been lost on their way.
     let strength = if run.has_returns { Strong } else { Moderate };
     notes.add(
         strength.only_if(run.leaderless_us() >= STUCK_US),

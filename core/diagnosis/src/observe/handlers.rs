@@ -39,7 +39,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     for event in run.events {
         let life = &mut lives[event.node];
         match event.what {
-            // The tester's Kill may wait for the same lock, so a crash at the very end cures nothing.
+            // The tester's Kill may itself wait for the stuck node's lock, so a crash at the very end does not clear the evidence.
             What::Crash if run.since(event) < SECOND => {}
             What::Start | What::Crash => *life = Life::default(),
             What::Receive { call: Some(call) } => {
@@ -109,7 +109,7 @@ fn report_standstill(lives: &[Life], notes: &mut Notes) {
              index {index} in trace line {}.",
             first.node, first.line
         );
-        // No test of snapshots is over as early as the first one.
+        // No test of snapshots ends normally at its first snapshot, so only a stop there is a good sign of a deadlock.
         notes.add(
             Moderate.only_if(index < SNAPSHOT_INTERVAL),
             &first,

@@ -98,7 +98,8 @@ fn reused_replies(run: &Run<'_>, notes: &mut Notes) {
             first.node,
             counted(count, "such call")
         );
-        // A lab that fills in each new struct does so from its first call of that kind, and often gets away with it.
+        // A lab that presets the fields of each new reply struct, rather than reusing one, does so in every call of that kind,
+        // which is often harmless.
         let calls = &run.test.calls;
         let name = calls
             .iter()
@@ -177,7 +178,7 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             resent.get_or_insert((event, call.to, previous + 1));
         }
     }
-    // Only these tests count, so the traffic does not explain the failure of another one unless it is extreme.
+    // Only these tests count RPCs or bytes, so the traffic does not explain the failure of another test unless it is extreme.
     let counts_calls = run.is_about("Count");
     let counts_bytes = run.is_about("Bytes");
     let may_count = counts_calls || counts_bytes || run.test.name.is_none();

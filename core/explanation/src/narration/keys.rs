@@ -78,7 +78,7 @@ pub fn recent_keys(frame: &Frame, max: usize) -> Vec<Bytes> {
                 return keys;
             }
             let subject = Subject::of_entry(entry);
-            // Pods would bury their deployment.
+            // Owned objects are skipped too, because the many pods of a deployment would crowd out the deployment itself.
             if frame.is_background(&subject) || frame.is_about_owned_object(&subject) {
                 continue;
             }

@@ -76,7 +76,7 @@ impl Narrator {
     /// the event.
     pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
         if after.loaded_at().is_some() && event.cause() == after.loaded_at() {
-            // These events only report the table.
+            // These events only report the table of logs from which the run starts, so they are no news.
             self.commit = self.commit.max(after.max_commit());
             return None;
         }
@@ -325,7 +325,7 @@ impl Narrator {
             Subject::Delete(_) | Subject::Put { .. } | Subject::Txn(_) if changes_nothing => {
                 return None;
             }
-            // Kubernetes has read an older object.
+            // The write has failed because the object has changed since Kubernetes read it, unless the revision still matches.
             Subject::Object(object) if changes_nothing => {
                 let found = is.keyspace.get(&object.key);
                 let revision = found.map_or(0, |version| version.kv.mod_revision);

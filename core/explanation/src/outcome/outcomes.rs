@@ -53,7 +53,7 @@ pub struct Outcomes {
     ledger: Ledger,
     /// The outcomes so far, each with the number of events after which it no longer holds.
     told: VecDeque<(Rc<Outcome>, u64)>,
-    /// The first event of the present step, and whether more than messages and timers has moved in it.
+    /// The first event of the present step, and whether the step has had anything but routine messages and timers.
     step: u64,
     has_news: bool,
     repair: Repair,

@@ -26,7 +26,7 @@ pub(super) struct Requests {
     writes: Vec<Write>,
     /// The clients that wait, and whether each reads a key. The world limits their number.
     waiting: Vec<(RequestId, bool)>,
-    /// The latest answer that no fate tells, and before it the previous one if that ended a read.
+    /// The latest answer that is not covered by the fate of a write, preceded by the previous one if that ended a read.
     answers: Vec<Finding>,
     /// The last entry that a leader has committed.
     pub(super) committed: Option<LogEntry>,

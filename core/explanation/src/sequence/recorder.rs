@@ -408,7 +408,7 @@ impl Recorder {
             Fact::Started => before.filter(|span| span.stops).map(|_| Remark::Restarts),
             _ => None,
         };
-        // The votes and commits of a table happened before the run.
+        // The votes and commits in the table of logs from which the run starts happened before the run, so they are not drawn.
         let cause = trace.get(EventId(id)).and_then(Event::cause);
         let is_loaded = cause.is_some() && cause == self.frame.loaded_at();
         if let Some(remark) = remark.filter(|it| !is_loaded || matches!(it, Remark::Leads(_))) {

@@ -66,8 +66,8 @@ fn reported_index(event: &Event, member: NodeId, term: u64) -> Option<u64> {
     }
 }
 
-/// The members, including learners, that a leader knows to have an entry, in the order of the `recent` acknowledgements.
-/// These also supply the one that the leader is handling, which a frame shows only at the end of that step.
+/// The members, including learners, that a leader knows to have an entry, in the order of the `recent` acknowledgements. `recent`
+/// also supplies the acknowledgement that the leader is still handling, which a frame shows only once that step ends.
 #[must_use]
 pub fn acknowledged(
     recent: &[Acknowledgement],

@@ -1,4 +1,4 @@
-//! The steps of a read. Unless it goes through the log, a read changes nothing, so its messages have to tell.
+//! The steps of a read. Unless it goes through the log, a read changes no state, so its steps are inferred from its messages.
 
 use std::rc::Rc;
 

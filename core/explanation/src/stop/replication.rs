@@ -245,7 +245,7 @@ impl Change<'_> {
         let has_quorum = has_majority(configuration, is_known);
         let is_own = entry.term() == was.term;
         if commit.is_some() && !is_own {
-            // Only a broken rule does this.
+            // A leader commits an entry of an earlier term by counting replicas only if a rule of Raft has been changed.
             return self.decision();
         }
         let verdict = if commit.is_some() {

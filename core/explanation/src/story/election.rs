@@ -44,7 +44,7 @@ pub(super) fn story_event(
         Fact::TimedOut if is_raft => StoryEvent::TimedOut,
         Fact::Polled => StoryEvent::Polled,
         Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
-        // It would be listed under the later candidacy, and take the place of the vote that counts there.
+        // A late vote for an earlier term would be listed under the candidate's new candidacy, and displace the vote that counts there.
         Fact::Voted { candidate, term } if is_raft && stands_again(frame, candidate, term) => {
             return None;
         }

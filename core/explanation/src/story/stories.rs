@@ -216,7 +216,7 @@ impl Stories {
         self.outcomes.observe(trace, event, &fact, &self.frame);
         self.survival.observe(trace, event, &self.frame);
         if event.cause().is_some() && event.cause() == self.frame.loaded_at() {
-            // These events only report a table.
+            // These events only report the table of logs from which the run starts, so they belong to no story.
             return;
         }
         if let Some((node, story_event)) = election::story_event(trace, event, &fact, &self.frame) {

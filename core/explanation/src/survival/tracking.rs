@@ -123,7 +123,7 @@ struct Watch {
     awaits_disk: bool,
     /// Whether the persistent state of a node may have changed in this step.
     has_written: bool,
-    /// Whether the events only report a table.
+    /// Whether the present events only report the table of logs from which the run starts.
     is_loading: bool,
     points: VecDeque<NoReturn>,
 }

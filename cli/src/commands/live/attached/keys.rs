@@ -75,7 +75,7 @@ pub(super) async fn first_keys(client: &Client, keys_only: bool) -> Result<Range
 /// Copies what is shown of a key, so that the page's memory can be freed.
 fn shortened(kv: &KeyValue) -> KeyValue {
     let value = match Head::read(&kv.key, &kv.value) {
-        // A part of an object has no name, so the app would show its bytes, and they can be a secret.
+        // A truncated Kubernetes object would not be recognised, so the app would show its raw bytes, which can be a secret.
         Some(_) if kv.value.len() > MAX_OBJECT_BYTES => "…".as_bytes(),
         Some(_) => &kv.value,
         None => &kv.value[..kv.value.len().min(MAX_VALUE_BYTES)],

@@ -74,7 +74,7 @@ fn buckets(text: &str, name: &str) -> Buckets {
     all
 }
 
-/// The least bound that 99 % of the new observations have kept; `None` if there are none.
+/// The lowest bucket bound that covers 99 % of the observations made since `before`; `None` if there are none.
 fn percentile_99(before: &Buckets, now: &Buckets) -> Option<u64> {
     let mut new = now.iter().map(|(bound, count)| {
         (

@@ -250,8 +250,8 @@ impl State {
         }
     }
 
-    /// No member tells since when its leader leads, so this counts from the first answer that has named it. If no
-    /// member has answered before, the election can be older.
+    /// Members do not report when their leader was elected, so its time in office counts from the first answer that named it. If
+    /// we were not watching before that answer, the election can be older.
     fn note_leader(&mut self, was_watching: bool) {
         if self.report.is_mixed() {
             self.leader = None;

@@ -45,7 +45,7 @@ pub(crate) fn watch(command: &ParsedCommand<'_>, variables: &Variables) -> Progr
                 watch.create = Some(create);
                 watch.command = nested;
             }
-            // With a flag and without a key, etcdctl notices it only when it opens the stream.
+            // If there are flags but no key, the real etcdctl reports the missing key only when it opens the stream.
             Err(why) if why == NO_KEY && command.words.len() > 1 => {
                 return Ok(Box::new(LateError(bad_args(why))));
             }

@@ -35,7 +35,7 @@ pub(crate) fn is_setting(word: &str) -> bool {
 
 /// `set [SETTING VALUE …]`. Without arguments, it prints the settings.
 pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
-    // etcd's `set` begins with nodes.
+    // In etcd, `set` begins with the nodes. `all` is accepted here too, because these settings apply to all nodes anyway.
     args.take("all");
     if args.is_empty() {
         return Ok(LabCommand::Print(listed(args.frame().raft_settings())));

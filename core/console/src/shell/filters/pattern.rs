@@ -46,7 +46,7 @@ impl Pattern {
                 .build();
             built.map_err(|error| invalid(&error.to_string()))
         };
-        // An assertion would hold at the ends of any part of the line.
+        // `whole` is tried on parts of the line, at whose ends an anchor or a word boundary would wrongly match.
         let has_assertions = !before.is_empty()
             || [r"\A", r"\z", r"\b", r"\B"]
                 .iter()

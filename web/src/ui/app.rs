@@ -115,7 +115,7 @@ fn Page() -> Html {
     });
     // Without this, the browser shows a dropped file in place of the app.
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
-    // The panel of a network has no column for each node.
+    // When the nodes are drawn as a network, the panel has no column for each of them, and so needs no extra width.
     let is_network = use_view(is_mesh);
     let sends_to_phones = use_view(|view| {
         let is_open = view.class.opened().is_some();
@@ -270,7 +270,7 @@ fn listen_to_clicks() -> EventListener {
         if let Some(key) = browser::clicked_key(event) {
             return browser::press(&key, false);
         }
-        // A click by keyboard has no clicks to count.
+        // A click made with the keyboard has a click count (`detail`) of 0.
         let is_pointer = event
             .dyn_ref::<MouseEvent>()
             .is_some_and(|event| event.detail() > 0);

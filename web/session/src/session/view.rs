@@ -142,16 +142,16 @@ pub struct ThrottledView {
     pub prepared: usize,
     /// The questions that fit the shown moment, the most obvious first.
     pub questions: Vec<WhatIf>,
-    /// The question whose later acts lie ahead.
+    /// The “What happens if …” question whose script still has actions to perform.
     pub running_question: Option<WhatIf>,
-    /// The question whose acts all lie behind, unless the user has acted since.
+    /// The “What happens if …” question whose script has performed all its actions, unless the user has acted since.
     pub answered_question: Option<WhatIf>,
     /// What is offered about the futures of the shown moment, and their count once the user has asked.
     pub futures: Vec<FuturesCommand>,
     pub forecast: Option<Rc<Forecast>>,
     pub undoable: Option<Undoable>,
     pub redoable: Option<Undoable>,
-    /// What the last action has replaced after an *Undo*.
+    /// The action that the user has undone and replaced with another, together with its outcome, so that the two can be compared.
     pub other_ending: Option<Ending>,
     /// The promises, each with its first violation.
     pub promises: Vec<(Promise, Option<Violation>)>,
@@ -433,7 +433,7 @@ pub enum QuestionState {
     Left,
 }
 
-/// Client operations that are linearizable, unless the promise is broken.
+/// The client operations that have been checked for linearizability.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct JudgedOperations {
     pub count: u64,

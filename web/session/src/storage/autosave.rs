@@ -77,7 +77,7 @@ impl Autosave {
         &self.0.storage
     }
 
-    /// The id of the session, unless the next one will take it.
+    /// The id of the session; `None` if the user has done nothing in it, because the next session may then reuse the id.
     pub(crate) fn own_id(&self) -> Option<String> {
         let has_changes = self.0.has_changes.get();
         has_changes.then(|| self.0.storage.lock().id())

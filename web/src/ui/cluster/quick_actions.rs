@@ -44,7 +44,8 @@ pub(crate) fn ViewsWithActions() -> Html {
     }
 }
 
-/// Broadcasts a number at the first node that runs. The number of events makes it a new one, far above those of a test.
+/// Broadcasts a number at the first node that runs. The number includes the event count so that it is new each time, and lies far above
+/// those that a test broadcasts.
 fn broadcast(view: &View) -> Option<SessionCommand> {
     let node = view.frame.nodes.iter().find(|node| node.role().is_some())?;
     let line = format!("broadcast {}", FIRST_NUMBER + view.frame.events);
@@ -98,7 +99,7 @@ fn QuickActions() -> Html {
         <Prompted {has_form} />
         <div class="quick-actions" ref={row} role="group" aria-label={texts::quick_actions::label()}>
             if is_mesh {
-                // Such a program need not know a write, or a leader.
+                // A student's program that is drawn as a network may have neither writes nor a leader, so it gets no buttons for those.
                 if has_broadcasts {
                     <Button test_id="try-broadcast" label={texts::workloads::broadcast_number()} onclick={act(broadcast)} />
                 }

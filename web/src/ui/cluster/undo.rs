@@ -11,7 +11,7 @@ use crate::texts::{self, Argument};
 pub(crate) fn UndoButtons() -> Html {
     let store = use_store();
     let (undoable, redoable) = use_view(|view| {
-        // In one node's view, their names would tell what has been done.
+        // While only one node's knowledge is shown, the buttons' labels would reveal actions that the node cannot know of.
         if view.seen_by().is_some() {
             (None, None)
         } else {

@@ -1,4 +1,4 @@
-//! The next step on the path: one dark button, and the questions.
+//! The next step in the course: one primary button, and the buttons that start a quiz.
 
 use std::rc::Rc;
 

@@ -68,7 +68,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             </button>
         }
     });
-    // A lesson of the course keeps everything but its own buttons in the menu.
+    // During a lesson, the header's usual buttons move into the menu.
     let is_folded = has_lesson && screen == Screen::Run;
     let is_plain = use_view(|view| {
         view.throttled

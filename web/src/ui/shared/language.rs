@@ -26,7 +26,7 @@ pub(crate) fn LanguageField(props: &LanguageFieldProps) -> Html {
     let shown = use_view(|view| view.language);
     let options = browser::languages();
     let selected = options.iter().position(|(tag, _)| tag == shown);
-    // After a choice that could not be loaded, a new list shows the language that has stayed.
+    // When a language fails to load, the list is recreated so that it shows the language that is still in use.
     let failures = use_state(|| 0_u32);
     let newest = use_mut_ref(|| 0);
     let all = options.clone();

@@ -191,7 +191,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
         "j" | "J" => SessionCommand::NextPhase,
         "p" | "P" => pause_or_wake(view)?,
-        // The page of a process shows its cluster, and no other.
+        // A page that is served by a process with a cluster of its own starts no other cluster.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
         "z" | "Z" if view.throttled.other_ending.is_some() => SessionCommand::SwapEndings,
         "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
@@ -286,7 +286,7 @@ fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
         "ArrowRight" | "PageDown" => SessionCommand::NextPause,
         "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
         "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,
-        // A class that votes has these letters for other things.
+        // When the class votes by phone, letters choose no answer, and keep their meanings of the presenter mode.
         _ if view.has_class() => return None,
         _ => return answer(key, scene),
     })
@@ -397,7 +397,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         // A real cluster has only a console.
         return (key.trim().chars().count() == 1).then_some(KeyAction::TypeInConsole);
     }
-    // The answers come first: `B` is one of them.
+    // A lesson's keys come before the presenter's, so that `B` chooses an answer to an open question rather than blanking the screen.
     let special = why_key(key, &view)
         .or_else(|| futures_key(key, &view))
         .or_else(|| class_key(key, &view))

@@ -1,4 +1,4 @@
-//! Opening a lecture or a lesson for a class that votes, or the command that it takes.
+//! Opens a lecture or a lesson for a class that votes. Unless `glassraft class` serves the app, it shows that command instead.
 
 use std::rc::Rc;
 

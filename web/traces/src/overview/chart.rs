@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::moment::Role;
 
-/// By how many slices a click prefers a change to any other event, and its own lane to another.
+/// The unit, in slices, of the handicap with which a click avoids minor events and those in other lanes.
 const PULL: usize = 4;
 
 /// A whole test.

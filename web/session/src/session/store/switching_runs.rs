@@ -147,7 +147,7 @@ impl Store {
         Ok(())
     }
 
-    /// Puts the run that the user had before a reload back on the shelf.
+    /// Restores the run that the user had before a reload, and sets it aside so that they can return to it.
     pub(super) async fn recover_own_run(&self) -> Option<()> {
         let stored = browser::stored_in_tab(OWN_RUN_KEY)?;
         let mut parts = stored.split(' ');

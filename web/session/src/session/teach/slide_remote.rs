@@ -36,7 +36,7 @@ impl View {
         matches!(content, Some(Content::Vote(vote)) if vote.table.is_none())
     }
 
-    /// The experiment whose chart the lesson shows in place of its run. The run is shown on its way to that pause.
+    /// The experiment whose chart the lesson shows in place of its run. Until playback reaches the chart's pause, the run is shown.
     pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
         let scene = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
         let is_there = self.throttled.frame.events == scene.pauses[scene.current].position.events;
@@ -101,7 +101,7 @@ impl View {
         self.followed_plan().is_some() || self.page == PageView::Presenting && is_in_course
     }
 
-    /// Tells the lecture what is shown. The run waits behind a slide.
+    /// Tells the lecture what is shown, and pauses the run while a slide covers it.
     pub(crate) fn follow_talk(&mut self) {
         let systems = self.side_by_side().cloned();
         let projected = Projected {

@@ -41,7 +41,7 @@ pub(crate) fn asked(view: &View, chosen: Option<NodeId>) -> Option<Asked<'_>> {
 pub(crate) struct Proposal {
     pub(crate) key: String,
     pub(crate) value: String,
-    /// An empty shelf is not worth reading, so the key for a read is the one that was written last.
+    /// The key proposed for a read. It is the one that was written last, because the key for the next write may have no value yet.
     pub(crate) read_key: String,
 }
 
@@ -65,8 +65,8 @@ impl Proposal {
     }
 }
 
-/// The key to propose, which is usually the next shelf. Lessons, tasks and students' programs are about a key of their own, so they get the
-/// one that was written last.
+/// The key to propose, which is usually the next of the example keys `/shelf/…`. Lessons, tasks and students' programs are about a key of
+/// their own, so they get the one that was written last.
 fn proposed_key(store: &Store) -> String {
     let view = store.view();
     let system = view.setup.system_kind();

@@ -167,7 +167,7 @@ fn Field(
     }: &FieldProps,
 ) -> Html {
     let input = use_node_ref();
-    // Typing replaces a proposal, also one that appears after Enter.
+    // A proposed text is selected so that typing replaces it, even if it appears while the field has the focus, as after Enter.
     use_effect_with(
         (input.clone(), is_proposed.then(|| text.clone())),
         |(element, proposal)| {

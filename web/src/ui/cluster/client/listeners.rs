@@ -1,5 +1,5 @@
-//! The keys and clicks in the client's form. It is also in the speaker's window, whose events do not reach the listeners of Yew in
-//! every browser, and whose elements have classes of their own.
+//! The keys and clicks in the client's form. The form also appears in the speaker's window, whose events do not reach Yew's listeners in
+//! every browser, and whose elements are instances of that window's own DOM classes.
 
 use glassraft_base::NodeId;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -139,7 +139,7 @@ fn press(store: &Store, event: &Event, target: &Element) {
         ("Enter", _) => send(store, Request::Write),
         ("ArrowUp", _) => recall(Some(place.map_or(0, |newer| newer + 1))),
         ("ArrowDown", _) => recall(place.and_then(|older| older.checked_sub(1))),
-        // A lecturer switches between the two fields, and reaches the buttons backwards.
+        // In the presenter mode, Tab switches between the key and the value, and Shift+Tab leads from the key to the buttons.
         ("Tab", false) if is_presented && name(target) == "value" => focus(target, "[name=key]"),
         ("Tab", true) if is_presented && name(target) == "key" => focus(target, "[name=close]"),
         _ => return,

@@ -130,7 +130,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         }
     };
     let mut outline = whole.outline();
-    // What would happen if all went well gives way to what is known to happen.
+    // Once it is known how the story goes on, the steps that would follow if all went well are no longer listed.
     if ending.is_some() || knows_future {
         outline.retain_mut(|item| {
             item.ahead.clear();
@@ -185,7 +185,7 @@ pub(super) fn CurrentStep() -> Html {
     let Some((title, text)) = step else {
         return Html::default();
     };
-    // Screen readers have the story.
+    // The line is hidden from screen readers, because they can read it in the story itself.
     html! { <p class="current-step" aria-hidden="true" data-testid="current-step"><b>{ title }</b>{ " · " }{ text }</p> }
 }
 

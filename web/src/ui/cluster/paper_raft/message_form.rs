@@ -183,7 +183,8 @@ fn checked(store: &Store, line: String) -> Result<String, Problem> {
             .try_for_each(|action| run.check(action))
             .map_err(refused)
     };
-    // The nodes of the past are gone, so new ones judge the fields. The console reports what depends on their state.
+    // The nodes of a past moment no longer exist, so the fields are checked against a fresh cluster. Errors that depend on the nodes' state
+    // are left to the console.
     let past = (!view.live).then(|| Run::new((*view.setup).clone(), 0).ok());
     match past.flatten() {
         Some(run) => check(&run)?,

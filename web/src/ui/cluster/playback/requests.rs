@@ -73,7 +73,7 @@ fn Drawing(props: &DrawingProps) -> Html {
     let DrawingProps { past, scale } = props;
     let rows = past.requests.iter().enumerate().map(|(place, row)| {
         let x = |at: Micros| scale.length(at.saturating_sub(past.anchor));
-        // The next request of a client that works by itself comes soon.
+        // A client program soon sends its next request, so its newest one has no room for a text. A typed request does.
         let mut next_x = match row.client {
             Some(_) => 0.0,
             None => f64::MAX,
@@ -106,7 +106,7 @@ fn draw(
     };
     let text = words::playback::client_request(&request.words, answer);
     let text_x = until.unwrap_or(from) + 5.0;
-    // The client's box in the view shows an open request.
+    // An unanswered request gets no text here, because the client's box in the view already shows it.
     let has_room = until.is_some() && text_x + texts::width(&text) as f64 * LETTER_PX < next_x;
     let width = until.map_or(3.0, |until| (until - from).max(3.0));
     let clicked = store.clone();

@@ -32,7 +32,7 @@ impl DecidingRule {
     /// The deciding rule of the shown moment; `None` while a question is open, and in views that have no line for it.
     pub(crate) fn of(view: &View) -> Option<Self> {
         let insight = &view.throttled.insight;
-        // What survives a crash would jar below a caption about what the crash has lost.
+        // The rule about what survives a crash would seem to contradict a caption about the entries that the crash has lost.
         let has_lost = insight.subject.as_ref().is_some_and(|stop| {
             matches!(
                 stop.highlights[0],
@@ -137,7 +137,7 @@ fn fitting_values(check: &Check) -> String {
     let room = MAX_CHARS.saturating_sub(width(check.rule.short_text()));
     let mut values = &check.values[..];
     while values.len() > 1 && width(&values.join(", ")) > room {
-        // These two end with the comparison that settles them, and all others begin with it.
+        // The deciding comparison has to stay. It is the last value of these two rules, and the first of all others.
         values = match check.rule {
             Rule::UpToDate | Rule::Majority => &values[1..],
             _ => &values[..values.len() - 1],

@@ -21,7 +21,7 @@ use super::text_width::bold_em;
 /// The longest value that a client shows.
 const MAX_CHARS: usize = 10;
 
-/// Beside a node of this radius, a mark leaves its name free. It is scaled with smaller and larger ones.
+/// The node radius at which a client's mark has its natural size and does not cover the node's name. The mark scales with the radius.
 const MARKED_RADIUS_PX: f64 = 20.0;
 
 /// What the clients at a node do.
@@ -83,7 +83,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
             ));
         }
         let status = client.user.map(|(status, _)| status).or(client.workload)?;
-        // Without a sign in it, a mark would only be a blot.
+        // These states have no symbol, and an empty bubble would tell the user nothing.
         if matches!(status, ClientStatus::Connected | ClientStatus::Streams(_)) {
             return None;
         }

@@ -38,7 +38,7 @@ impl NodeControls {
         let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
         let ask = Callback::from(move |()| open_form(&asking, id, None));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            // Letters have the same meaning everywhere.
+            // A node handles no letter keys, so that they mean the same wherever the focus is.
             let action = match event.key().as_str() {
                 "Enter" | " " if !event.shift_key() => &toggle,
                 "Enter" | " " | "ContextMenu" => &more,

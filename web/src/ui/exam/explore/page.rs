@@ -31,7 +31,7 @@ enum Attempt {
 pub(crate) fn ExplorePage() -> Html {
     let store = use_store();
     let list = use_node_ref();
-    // The selected query may be an equal copy, whereas an attempt belongs to the very one in the store.
+    // `use_view` may return an older copy that is equal, whereas attempts are matched by pointer, so the query is read from the store.
     let _renders_after_edits = use_view(View::query);
     let query = &store.view().query();
     let question = query.question();

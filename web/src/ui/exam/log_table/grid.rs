@@ -119,7 +119,7 @@ pub(super) fn Grid(props: &GridProps) -> Html {
         set("--least-height", measures.least_height);
         browser::set_style(room, "--columns", &measures.columns.to_string());
     });
-    // The button that has the focus can disappear with the next rendering, and the next one may not exist yet.
+    // The focus follows the cursor only after rendering, because the focused button may disappear and the next may not exist yet.
     let follows = use_mut_ref(|| false);
     let wanted = Rc::clone(&follows);
     let cursor = props.cursor;

@@ -215,7 +215,7 @@ fn Printer(props: &PrinterProps) -> Html {
             browser::print();
         }
     });
-    // A dialog is printed as it is seen, on one page.
+    // The sheets go into the page's body, because a browser would print a dialog as it appears on the screen, on a single page.
     if let Some(variants) = &*finished {
         return create_portal(sheets(&variants.0, order.has_key), body().into());
     }

@@ -30,7 +30,7 @@ pub(super) fn fields(store: &Store, timing: &Timing) -> Html {
                     &typed
                 }
             );
-            // A clause that cannot be read goes into the line as it is, where it gets its message.
+            // A clause that cannot be parsed is appended to the line as it is, so that the error is reported there.
             let changed = before.with_clause(&clause);
             TableCommand::Time(
                 changed.map_or_else(|_| format!("{before}; {clause}"), |read| read.to_string()),

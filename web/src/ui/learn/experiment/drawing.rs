@@ -33,7 +33,7 @@ pub(super) struct Area {
 }
 
 impl Area {
-    /// A line of text whose left edge has its middle here.
+    /// The area of a line of text that begins at `left` and is centred vertically on `y`.
     pub(super) fn of_text((left, y): Place, width: f64) -> Self {
         Self {
             left,

@@ -23,7 +23,7 @@ use super::fit::use_fitted_text;
 use super::question::question_html;
 use super::text::{command_html, paragraphs, paragraphs_with_terms, remember_html, text_html};
 
-/// The longest command in the line that stands for all.
+/// The most characters of the command that summarises a step's folded list of commands.
 const MAX_LINE_CHARS: usize = 80;
 
 #[derive(PartialEq, Properties)]
@@ -137,7 +137,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
             // One region for screen readers, which always exists.
             <div class="scene-body" ref={body} aria-live="polite">
                 if let Some(reply) = reply { <h2 class="unseen">{ text_html(&step.heading) }</h2>{ reply } }
-                // Another step begins at its top.
+                // The key makes Yew recreate this element for each step, so that its text begins scrolled to the top.
                 <div key={scene.current} class="scene-text scroller" tabindex={(!scene.is_plain()).then_some("0")}>
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }

@@ -1,4 +1,4 @@
-//! The panel of a task. While the task is open, it has no dark button: the next action is in the view.
+//! The panel of a task. While the task is open, it has no primary button, because the student's next action is in the view.
 
 use std::rc::Rc;
 

@@ -249,7 +249,7 @@ fn start_over(name: &str, view: &View) -> Planned<SessionCommand> {
     match named {
         None if name != "new-run" => Err(Unknown),
         _ if view.throttled.cluster.is_some() => Err(Outside),
-        // The page of a process starts no other cluster, even from a lesson.
+        // A page that is served by a process with a cluster of its own starts no other cluster, even from a lesson.
         _ if browser::is_served_live() => Err(NotHere),
         Some(system) => Ok(SessionCommand::StartFreshOn(system)),
         None if view.setup.system_kind() == SystemKind::Maelstrom => Err(OtherSystem),

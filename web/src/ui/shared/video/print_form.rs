@@ -63,7 +63,7 @@ pub(super) fn PrintForm(props: &PrintFormProps) -> Html {
                 <p>{ handout::print_note() }</p>
                 if let Some(error) = &props.failure { <p class="problem" role="alert">{ video::failure(error).text() }</p> }
             </div>
-            // A dialog is printed as it is seen, on one page.
+            // The sheet goes into the page's body, because a browser would print a dialog as it appears on the screen, on a single page.
             { create_portal(html! { <div class="printed">{ sheet }</div> }, body().into()) }
         </div>
     }

@@ -141,7 +141,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
     let step = |(number, (picture, name))| Step {
         number,
         picture,
-        // The question is after which of these steps the write is committed.
+        // The handout asks after which of these steps the write is committed.
         is_asked: true,
         is_answer: false,
         heading: phrase_html(&words::video::step(system, name)),

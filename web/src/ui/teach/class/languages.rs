@@ -84,7 +84,7 @@ async fn in_language(
     screen: &impl AsyncFn() -> Option<PhoneScreen>,
 ) -> Option<PhoneScreen> {
     for _ in 0..MAX_TRIES {
-        // The app has drawn all that it has to, in its own language.
+        // Yielding first lets the app finish any pending rendering in its own language, before the language is switched.
         browser::next_task().await;
         let own = texts::language();
         texts::set_language(language);

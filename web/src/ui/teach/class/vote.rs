@@ -1,4 +1,4 @@
-//! A question to the class: the view, the answers in letters for the last row, and how many have answered. Once the
+//! A question to the class: the view, the answers in letters large enough for the back of the room, and how many have answered. Once the
 //! run has shown what happens, the votes stand beside it.
 
 use std::rc::Rc;

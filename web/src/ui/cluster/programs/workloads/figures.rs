@@ -149,7 +149,7 @@ fn chart(store: &Store, all: &[Broadcast], limit_us: u64) -> Html {
     }
 }
 
-/// The figures of this test and of the earlier ones, by their neighbours.
+/// A table of the figures of this test and of the earlier ones, each labelled with its topology.
 fn tried(figures: &Figures, limits: [u64; 3]) -> Html {
     let present = figures.summary();
     let cell = |((figure, limit), measure): ((Figure, u64), &Option<Measure>)| {

@@ -14,7 +14,7 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     }
     let throttled = &view.throttled;
     let frame = &view.frame;
-    // At its pauses, a lesson names what matters itself. Among the writes of other clients, the rows would never come to rest.
+    // At its pauses, a lesson chooses the focus itself. While a workload plays, following the caption would keep the rows moving.
     let is_at_pause = throttled
         .lesson
         .as_ref()

@@ -120,7 +120,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
         value.spoken.is_none().then_some("described"),
         props.is_pointed.then_some("pointed")
     );
-    // A new value is another element, which turns into view.
+    // A changed value gets another key, so that Yew creates a new element and its CSS animation plays.
     let key = format!("{} {}", value.text, value.is_absent);
     html! {
         <g {class} data-source={value.source.map(|source| source.index.to_string())}

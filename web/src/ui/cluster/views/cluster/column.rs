@@ -59,7 +59,8 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
             .fold(0.0, f64::max),
     };
     let columns = nodes().map(|node| column(props, node, &shared));
-    // The frame has a lasting group, or else Yew would replace the columns under the pointer when it appears.
+    // The frame around the caption's row has a permanent `<g>`, or else Yew would replace the columns under the pointer when the frame
+    // appears.
     html! {
         <g class="columns" aria-hidden="true" {onpointerover} onpointerleave={move |_| leave.set(None)}>
             <g>{ for columns }</g><g>{ subject_frame(&props.content) }</g>

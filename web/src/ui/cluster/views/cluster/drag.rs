@@ -207,7 +207,7 @@ pub(in crate::ui::cluster::views) fn Drag(props: &DragProps) -> Html {
                     if before != *state.borrow() {
                         update.force_update();
                     }
-                    // With the focus, the node would show what a click does as soon as a key is pressed.
+                    // If the node kept the focus, the next key press would bring up its hint about what a click does.
                     if matches!(before, Gesture::Pressed(..) | Gesture::Dragging(..))
                         && event.type_() == "pointerup"
                     {

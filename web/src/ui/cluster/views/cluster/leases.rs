@@ -78,7 +78,7 @@ fn leases(view: &View, content: &Content) -> (Option<usize>, Vec<Lease>) {
         Some(Lease {
             row,
             seconds: left.div_ceil(1_000_000),
-            // A hundredth is less than a pixel and a half.
+            // Hundredths are precise enough for a bar that is only as wide as a column.
             part: (left as f64 * 100.0 / all as f64).round().min(100.0) / 100.0,
         })
     });

@@ -12,7 +12,7 @@ use crate::words;
 
 use super::content::{Cell, Content, LogRow};
 
-/// A narrower entry leaves its term to its colour.
+/// The least width at which an entry shows its term as text. In a narrower one, only the colour tells the term.
 const WIDTH_FOR_TERM_EM: f64 = 6.0;
 
 /// The space before the term.

@@ -59,7 +59,7 @@ const TEXT_GAP_PX: f64 = 1.0;
 /// The font size of a message, as a part of that of a log entry.
 const MESSAGE_FONT_SHARE: f64 = 0.88;
 
-/// The least font size of a message on a projector, where the last row has to read it while it moves.
+/// The least font size of a message on a projector, where people at the back of the room have to read it while it moves.
 const MIN_PROJECTED_MESSAGE_PX: f64 = 18.0;
 
 /// The height of a message, and the distance between two lanes, as multiples of a message's font size.

@@ -176,7 +176,7 @@ fn service((service, Point { x, y }): (&Service, &Point)) -> Html {
     }
 }
 
-/// The links between neighbours, and dashed those that programs use beside them.
+/// Draws the links between neighbours, and dashed links between other nodes whose programs have exchanged messages.
 fn links(frame: &Frame, places: &Places, measured: Option<&Measured>) -> Html {
     let count = u8::try_from(frame.nodes.len()).unwrap_or(0);
     let pairs = NodeId::first(count)

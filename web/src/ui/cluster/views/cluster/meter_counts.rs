@@ -71,7 +71,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     let known = words::KnownKeys::of(&view.frame);
     let name = match Subject::of_entry(entry) {
         Subject::Empty(_) => texts::views::first_entry().to_owned(),
-        // An empty value is known by its key.
+        // An entry that writes an empty value is named by its key.
         subject if subject.value() == Some(&[]) => {
             known.label(subject.written_key().unwrap_or_default(), MAX_CHARS)
         }
@@ -114,7 +114,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
         format!("#{}: {}", meter.index, briefly(tally))
     });
     let mut forms = vec![[&full[..], &title, &committed].concat()];
-    // The two counts of a joint configuration leave the name to the title.
+    // A joint configuration has two tallies, so the entry is named once in a line of its own rather than in each tally.
     let is_joint = !meter.configuration.outgoing.is_empty();
     forms.extend((meter.is_green && !is_joint).then(|| [&named[..], &committed].concat()));
     forms.push([&full[..], &title].concat());

@@ -81,7 +81,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let is_done =
         stop.is_none() && running.all(|other| has_entry(&other) && other.applied_index() >= index);
     let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
-    // Beside the answer to a later read, a green meter would seem to be about that.
+    // Beside the answer to a later read, the meter of a committed entry would seem to be about that read.
     let has_read_since = || {
         frame
             .exchanges()

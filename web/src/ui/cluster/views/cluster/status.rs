@@ -70,7 +70,7 @@ impl Status {
         }
         // A vote binds its node for the whole term, whatever becomes of the node or of the candidate.
         match node.vote {
-            // A candidate has no ring, so only its label can tell when it will try again.
+            // A candidate's election timer is not drawn as a ring, so only its label can tell when it will try again.
             Some(candidate) if candidate == node.node && is_candidate => {
                 waits.or(Some(Self::VotedForItself))
             }
@@ -176,14 +176,14 @@ fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
 /// Whether a node's timer is the first to expire among those whose heartbeats are overdue.
 pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
     let own = view.frame.node(node).and_then(|own| time_left(view, own));
-    // A request for votes will reset the timers before that.
+    // While a candidate is asking for votes, no timer counts as first, because its RequestVote will reset them before they expire.
     let is_asked = view
         .phase()
         .is_some_and(|phase| phase.stage == Stage::Candidate)
         || view.frame.in_flight.iter().any(|flight| {
             flight.packet.kind == MessageKind::VoteRequest && flight.arrives_at.is_some()
         });
-    // Only in Raft is the wait a race.
+    // Only in Raft does it matter which node times out first.
     !is_asked
         && view.setup.system_kind().has_raft_log()
         && own.is_some()

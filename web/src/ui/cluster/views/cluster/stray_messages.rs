@@ -53,7 +53,7 @@ fn draw(node: NodeId, stray: &StrayMessage, layout: &Layout) -> Option<Html> {
     let (from_x, from_y) = away(0.8);
     let (x, y) = away(1.3);
     let name = words::views::to_nobody(&stray.kind, &stray.receiver);
-    // The receiver has the room up to the node on the left.
+    // The label with the receiver's name may extend as far as the next node on the left.
     let column = layout.columns.get(node.index())?;
     let others = layout
         .columns

@@ -118,7 +118,7 @@ fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
         || outgoing().find(|sent| Some(sent.packet.to) == received.map(|it| it.packet.from));
     let answer = match step.reply() {
         Some(reply) => card(reply).map(|mut card| {
-            // The card beside it has the rejected index.
+            // The reply leaves out the rejected index, because the request's card beside it already shows it.
             card.message
                 .fields
                 .retain(|field| field.name != "prevLogIndex");

@@ -113,7 +113,8 @@ impl Layout {
         let highest_term = frame.nodes.iter().map(|node| node.term).max();
         let planner = Planner::new(&wishes, highest_term.unwrap_or(0), &label);
         let (essential_em, useful_em) = planner.needed_em();
-        // Under a workload the need changes all the time, and the badges and fields would flicker.
+        // Under a workload, the width that the logs need changes all the time, so fitting the badges and fields to it would make them
+        // flicker.
         let is_steady = frame.workload.clients == 0;
         let heights = Heights::new(
             (size, kind),
@@ -281,7 +282,7 @@ fn fitting_fields(
         .then_some(Field::Configuration)
         .or(joint.cloned().map(Field::Membership));
     let with = |extras: usize| {
-        // A heading of two lines is needed for the names of the paper.
+        // The paper's variable names need a header of two lines. Without one, such a field appears only if the text names it.
         let named = |rank: usize, field: Field| {
             let has_room = extras >= rank && heights.has_tall_header;
             (has_room || focus.variables.contains(&field.name())).then_some(field)

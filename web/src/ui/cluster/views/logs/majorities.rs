@@ -25,7 +25,8 @@ fn count(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
         .iter()
         .filter(|node| node.role() == Some(Role::Candidate));
     let latest = candidates.max_by_key(|node| (node.term, node.votes.len()));
-    // A removed node may go on standing beside a leader that still has its majority.
+    // A removed node may keep starting elections while the leader still has its majority, so a candidate is shown only if the leader has
+    // nothing left to commit.
     let is_idle = |node: &NodeFrame| node.commit == node.last_index();
     if let Some(candidate) =
         latest.filter(|node| leader.is_none_or(|old| old.term < node.term && is_idle(old)))

@@ -134,7 +134,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     let FlightsProps {
         lane, shows_all, ..
     } = *props;
-    // The cut itself is drawn, so what it loses needs no cross.
+    // A message that is lost on a cut link gets no cross, because the cut itself is drawn.
     let mut messages = use_view(move |view| {
         // The crosses of one sender would lie on top of each other, so only its latest loss has one.
         let is_superseded = |loss: &LostMessage| {

@@ -79,7 +79,7 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
         size,
         least,
     );
-    // While a step glides, a token waits for its arrow.
+    // While a step is animated, a token stands where its last reported transition ends, so that it does not move ahead of its arrow.
     let last = |node: NodeId| transitions.iter().find(|it| it.node == node);
     let standing = Vec::from_iter(
         nodes

@@ -36,7 +36,7 @@ const MAX_LABELS: usize = 48;
 /// From this rank on, a label is left out rather than crossed by an arrow.
 const MINOR: u8 = 3;
 
-/// Lanes that are closer than this have labels only above them, since a reader could not tell whose they are.
+/// Lanes that are closer than this have labels only above them, since a label between two could otherwise belong to either.
 const TWO_ROWS_EM: f64 = 3.9;
 
 /// Long lines are cut this far outside of the visible part, in px.

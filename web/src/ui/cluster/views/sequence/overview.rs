@@ -164,7 +164,7 @@ impl OverviewLayout<'_> {
         path(class, marks.iter().map(one).collect())
     }
 
-    /// The terms that have room for a chip. The last of a crowd has it, because that term holds afterwards.
+    /// The terms that have room for a chip. Of several that begin close together, the last gets the chip, because it is the one that lasts.
     fn numbered_terms(self, lane: &Lane) -> Vec<Mark> {
         let is_clear = |term: &Mark| {
             let mut bars = lane.crashes.iter().map(|crash| self.x(crash.slice));

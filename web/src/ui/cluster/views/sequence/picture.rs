@@ -116,7 +116,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     });
     let width = layout.width();
     let left = (hands.borrow_mut().scroll).follow(&camera, width, seen.now, seen.is_playing);
-    // A text is about the moment at which the run stands still.
+    // The values that the text names are looked up only while the run is paused, because the text is about that moment.
     let still =
         (!seen.is_playing).then(|| mentions(&named, &chart, seen.now.events, &layout, &view.frame));
     let excerpt = excerpt(

@@ -20,7 +20,7 @@ const WIDTH_BESIDE_INDEX_EM: f64 = 5.5;
 /// How much wider bold letters can be.
 const BOLD: f64 = 1.2;
 
-/// A value is cut rather than written in letters smaller than this part of those in the second row.
+/// The smallest font size of a value, as a part of that of a catalog's further values. A value that needs a smaller one is cut.
 const SMALLEST: f64 = 0.5;
 
 #[derive(Clone, Debug, Default, PartialEq)]

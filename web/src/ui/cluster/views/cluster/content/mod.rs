@@ -92,7 +92,7 @@ impl Content {
         if node.has_empty_disk || self.layout.is_enlarged() {
             return String::new();
         }
-        // The keys of all who want a lock have the name of the lock.
+        // The keys of all contenders for a lock are labelled with the lock's name, so an absent one is left out if another is present.
         let has_name = |name: &[u8]| {
             let mut rows = self.keys.rows.iter().zip(&node.values);
             rows.any(|(row, value)| *row.name == *name && !value.is_absent)

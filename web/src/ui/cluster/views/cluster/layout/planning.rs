@@ -13,7 +13,7 @@ use super::{Base, Column, Layout, METER_GAP_PX, Needs, Row, banner_font};
 /// On a phone, more columns than this make two rows.
 const MAX_NARROW_COLUMNS: usize = 7;
 
-/// On a phone, columns that are wider than this give the rest to a named key.
+/// On a phone, the labels on the left grow to fit a named key only as long as each column keeps this width.
 const ROOMY_COLUMN_PX: f64 = 80.0;
 
 /// If a phone needs two rows, sides of at least this height stand one above the other.
@@ -288,7 +288,8 @@ impl Plan<'_> {
         }
     }
 
-    /// The height of a side's title. Together with the space below the cards, it is that of a lane unless those are low.
+    /// The height of a side's title. Together with the space below the cards, it takes the height of one lane of wires, unless the title
+    /// would then be too low.
     fn title(&self, measures: &Measures) -> f64 {
         if self.is_split {
             (measures.lane_pitch() - SIDE_BOTTOM_PX).max(MIN_TITLE_PX)

@@ -75,7 +75,7 @@ impl Answers {
         });
         Self {
             possible: Possibility::No(violation),
-            // A leader whose term is not named might have this state in a later one.
+            // The table may be possible if a leader without a named term leads a later one, so the answer says which term it assumed.
             assumptions: resolved
                 .iter()
                 .flat_map(|state| elections(state, |row| row.term.is_none()))
@@ -265,7 +265,7 @@ impl Answers {
 /// The state that a table describes, unless no real system can reach it.
 fn checked(table: &Table) -> Result<State<'_>, Violation> {
     let mut state = consistency::resolve(table)?;
-    // That a node has not voted says something only about a certain term.
+    // A vote, or the lack of one, belongs to a particular term, so a table that states either also fixes the terms.
     state.is_dated |= table.rows.iter().any(|row| row.vote.is_some());
     plausibility::check(&state, Rules::Lenient)?;
     Ok(state)

@@ -238,7 +238,7 @@ fn elections(state: &State<'_>) -> Result<(), Violation> {
         let (Some(tips), Some(base)) = (&later_tips, tip.map(|it| before(it, term))) else {
             continue;
         };
-        // A log that none of these leaders can have sent was the same at the election.
+        // If no leader of this or a later term can have sent a node its log, the node already had that log at this election.
         let mut refusing = state.known();
         refusing.retain(|&(row, log)| {
             is_member(configuration, row)

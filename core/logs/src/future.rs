@@ -135,7 +135,7 @@ impl Electorate {
         };
         let keeper = best(&old)?;
         let rival = best(&new)?;
-        // With an entry of a new term each, the two can win whatever they do to the others.
+        // Both leaders first append an entry of a new term, so that each can still be elected however the other logs are cut.
         let mut pair = [keeper, rival];
         pair.sort_by_key(|&row| rank(&logs[row]));
         let [first, second] = pair.map(|leader| Move {

@@ -30,7 +30,7 @@ pub(crate) fn conceivable(electorate: &Electorate, logs: &[Vec<u64>]) -> Vec<Vec
     let mut winning: BTreeSet<&[u64]> = BTreeSet::new();
     loop {
         let safe = common(winning.iter().copied());
-        // No leader conflicts with what a node has of the entries that all leaders share.
+        // A node never loses the part of its log that all possible leaders share, because none of them sends a conflicting entry.
         let options = Vec::from_iter(logs.iter().map(|own| {
             let kept = shared(own, safe);
             let sent = winning

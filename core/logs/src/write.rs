@@ -26,7 +26,7 @@ impl fmt::Display for Table {
         );
         for ((term, index), configuration) in &self.changes {
             let lists = Vec::from_iter(sides(configuration).map(|side| joined(side, " ")));
-            // An address would turn a plus into a space.
+            // The two lists are joined by `to` rather than `+`, because a plus would become a space in a URL.
             let kind = if lists.len() > 1 { "joint " } else { "" };
             parts.push(format!(
                 "entry {index} of term {term} is {kind}{}",

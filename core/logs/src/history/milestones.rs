@@ -132,7 +132,7 @@ impl Performance<'_> {
         Some(())
     }
 
-    /// Sends entries, and loses the acknowledgement if it would tell the leader too much.
+    /// Sends entries, and loses the acknowledgement if it would raise matchIndex beyond the table's, or if `replies` rules it out.
     fn deliver(
         &mut self,
         plan: &Plan,

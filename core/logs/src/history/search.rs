@@ -38,7 +38,7 @@ pub(super) struct Search<'a> {
     events: &'a [(u64, Event)],
     /// A number for each node, which is equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
-    /// For each dead end, how many leaders in gaps were not enough.
+    /// For each position from which the search has failed, the largest allowance of leaders in gaps with which it was tried.
     failed: BTreeMap<(usize, Vec<(usize, Set)>), usize>,
     /// How many more steps the search may take.
     pub budget: usize,
@@ -163,7 +163,8 @@ impl<'a> Search<'a> {
                     && state.may_vote(row, term, row)
             })
             .collect();
-        // The story is plainest if the leader keeps what it wrote, and it is found soonest if it has no other use.
+        // Nodes with the fewest possible logs come first: the story is plainest if the leader keeps what it wrote, and a history is
+        // found soonest if the leader is a node that could play few other parts.
         leaders.sort_by_key(|&row| (sets[row].count_ones(), sets[row], self.kinds[row]));
         leaders.dedup_by_key(|row| (sets[*row], self.kinds[*row]));
         let leader = leaders.into_iter().find(|&leader| {

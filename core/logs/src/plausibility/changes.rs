@@ -56,7 +56,8 @@ pub(super) fn misfit(state: &State<'_>, log: &[u64]) -> Option<Wording> {
     }
 }
 
-/// Why the leader cannot yet have committed what it had to.
+/// Why the leader appended the configuration at the end of `log` too early: it cannot yet have committed the entry that must be
+/// committed before such a change. `None` if it may have.
 pub(super) fn haste(
     state: &State<'_>,
     rules: Rules,

@@ -112,8 +112,8 @@ pub(super) fn has_unknown_quorum(state: &State<'_>) -> bool {
         .any(|any| is_quorum(any, &|row| state.logs[row].is_none()))
 }
 
-/// Whether enough of the nodes that `count` may have a log, in a configuration by which the leader that completed it
-/// went before it appended the entry `until`.
+/// Whether the nodes that `count` selects may include a quorum that holds `log`. The quorum can be that of any configuration which
+/// the leader that created the log's last entry used from then on, until it appended the entry `until`.
 fn has_quorum(
     state: &State<'_>,
     log: &[u64],

@@ -95,7 +95,8 @@ impl<'a> Term<'a> {
             tip
         };
         let is_sent = self.settled[row].is_none();
-        // Only a conflict shortens a log, so it takes two leaders to leave a mere prefix of it.
+        // Only a conflict shortens a log, so a node that ends with a mere prefix of what it wrote needs two later leaders: one to
+        // overwrite its entries, and one to send the prefix again.
         let needed = if tip.starts_with(log) { 2 } else { 1 };
         let has_kept = log.starts_with(kept) && (is_sent || tip.starts_with(log));
         has_kept || is_sent && self.later_leaders[row] >= needed

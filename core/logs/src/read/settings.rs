@@ -334,7 +334,7 @@ impl Draft<'_> {
             ),
         ));
         let is_list = values.iter().all(|(peer, _)| peer.is_none());
-        // In `n2 matchIndex 3`, a follower is the peer.
+        // In `n2 matchIndex 3`, n2 is the follower that the value is about, unless n2 leads.
         let names_peers =
             is_list && values.len() == 1 && named.iter().all(|&row| !self.rows[row].leads);
         let owner = match (named, &self.leaders()[..]) {
@@ -438,7 +438,7 @@ impl Draft<'_> {
             }
             Fact::NextIndex(ref name, index) => {
                 let peer = name.as_ref().map(|it| self.find(it)).transpose()?;
-                // In `n2 nextIndex 3`, a follower is the peer.
+                // In `n2 nextIndex 3`, n2 is the follower that the value is about, unless n2 leads.
                 let names_peers = peer.is_none() && !named.iter().any(|&row| self.rows[row].leads);
                 let owners = if named.is_empty() || names_peers {
                     self.leaders()

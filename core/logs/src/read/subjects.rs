@@ -126,7 +126,7 @@ fn may_be_setting(clause: &Clause, words: &[&Token], rows: &[&Clause]) -> bool {
     let own = numbers(clause);
     let is_label = |row: &&Clause| {
         row.names.last().is_some_and(|name| {
-            // Numbered followers leave a row to their leader.
+            // Beside rows such as `F1` and `F2`, `leader: 2` is the leader's own log, and does not name the second follower.
             !name.text.starts_with(['f', 'F'])
                 && number_in(&name.text).is_some_and(|number| own == [number as u64])
         })

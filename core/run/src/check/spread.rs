@@ -1,8 +1,8 @@
 //! One request across all nodes: who told whom, and what was told again.
 //!
-//! A message belongs to a broadcast, or to an element of a set, if it has that number. Of other requests nothing is known
-//! but the order of things: a message belongs to one if it answers or repeats a message that does, or if the last that
-//! its sender had heard did.
+//! A message belongs to a broadcast, or to the insertion of an element into a set, if it contains the request's number. Other
+//! requests can be followed only by the order of events: a message belongs to such a request if it answers or repeats one of the
+//! request's messages, or if the last message that its sender had received was one of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -145,7 +145,7 @@ impl Spread {
 
 struct Search<'a> {
     trace: &'a Trace,
-    /// The sender of the request in its message, until its node has heard it.
+    /// The client's name as the request's `src` gives it; `None` once the client's node has received the request.
     client: Option<String>,
     number: Option<u64>,
     found: Vec<Telling>,
@@ -287,7 +287,7 @@ impl<'a> Search<'a> {
         }
         let id = body.remove("msg_id");
         let content = (from, envelope["body"].to_string());
-        // Different requests read the same key of a service.
+        // The same message to a service does not count as a repetition, because different requests read the same key there.
         let is_repetition = to.is_some() && self.bodies.contains(&content);
         (is_repetition || self.busy.contains(&from)).then(|| {
             self.bodies.insert(content);

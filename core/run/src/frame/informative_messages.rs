@@ -63,7 +63,7 @@ impl Frame {
             return Some(News::Other);
         }
         let Some(index) = self.last_entry_in(packet) else {
-            // ZooKeeper synchronises a follower, whereas Redis only keeps its stream alive.
+            // Without entries, such a message synchronises a follower in ZooKeeper, but only keeps the replication stream alive in Redis.
             return (!receiver.contents.as_ref()?.is::<RedisContents>()).then_some(News::Other);
         };
         let entry = self.node(packet.from)?.entry(index);

@@ -39,7 +39,7 @@ impl Frame {
         }
     }
 
-    /// A node that installs its leader's snapshot has its values from the same entries.
+    /// Copies the leader's record of which entry wrote each value, because a node that installs its snapshot gets the same values.
     pub(super) fn inherit_origins(&mut self, node: NodeId) {
         if let Some(leader) = self.node(node).and_then(|own| own.leader) {
             let origins = Rc::make_mut(&mut self.origins);

@@ -104,7 +104,7 @@ fn is_node_change(
         | NodeEvent::LogReset { .. } => true,
         NodeEvent::Became { role, .. } => known.role != Some(*role),
         NodeEvent::Voted { candidate, .. } => *candidate != node,
-        // A follower has the entry when it is on its disk. Before, it may have to delete others.
+        // A follower's new entries count as a change only once they are synced, unless they overwrite entries that it had.
         NodeEvent::Appended { entries } => {
             let replaces = entries
                 .first()
@@ -112,7 +112,8 @@ fn is_node_change(
             known.role == Some(Role::Leader) || replaces
         }
         NodeEvent::Synced { through } => *through > known.synced,
-        // The followers of etcd apply an entry when they hear of its commit, and that is one step.
+        // A follower of etcd applies an entry as soon as it learns of the commit. So that this is one change rather than two, only
+        // the first node to commit an index counts here.
         NodeEvent::Committed { index } => {
             system != SystemKind::Etcd || nodes.iter().all(|other| *index > other.commit)
         }

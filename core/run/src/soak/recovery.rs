@@ -252,7 +252,7 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
             next_write_at = run.now() + WRITE_TIMEOUT_US;
         }
         run.advance(run.now() + STEP_US);
-        // An order to crash in the next snapshot cannot be taken back.
+        // A node may still crash in its next snapshot, because that order cannot be withdrawn, so crashed nodes are restarted.
         if run.setup().system_kind() == SystemKind::Raft {
             restart(run, connected);
         }

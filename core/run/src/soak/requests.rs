@@ -113,7 +113,7 @@ pub(super) fn random_call(
             "consul lock owner sleep 5",
             "consul operator raft transfer-leader",
         ],
-        // Many appends without an answer leave linearizability undecided, so only changed rules get them.
+        // Many unanswered `append` commands leave linearizability undecided, so they are sent only while a rule of Raft is changed.
         _ if !frame.changed_rules().is_empty() => return random_command(random, node),
         _ => &[],
     };

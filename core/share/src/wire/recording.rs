@@ -90,7 +90,7 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Recording, DecodeError> {
         let found = head.actions.into();
         return Err(DecodeError::Limit(LimitError::Actions { found }));
     }
-    // An action takes at least one byte, so a wrong count takes no memory.
+    // Each action takes at least one byte, so a larger count is wrong, and is refused before memory is allocated for it.
     if count > rest.len() {
         return Err(unreadable("list of actions", None));
     }

@@ -295,11 +295,12 @@ impl Membership {
         }
         if self.behaviour.has(Change::ConsulAutopilot) && self.liveness(from) != Liveness::Alive {
             if about != from {
-                // A cut link has held this back, whereas real gossip would have been lost. It must not cost a healthy server its vote.
+                // A rumour from a node that does not count as alive was held back by a cut link, whereas real gossip would have
+                // been lost. It is ignored, so that Autopilot does not take away a healthy server's vote because of it.
                 return;
             }
             if incarnation <= self.members[from.index()].incarnation {
-                // The sender can only return once it knows what it has to refute.
+                // The sender counts as alive again only once it has refuted the rumour about itself, so it is told that rumour.
                 effects.gossip(from, Gossip::Rumor(self.rumor(from)));
             }
         }

@@ -1,9 +1,9 @@
 //! What the answers to clients promise in the workloads `echo`, `unique-ids`, `broadcast`, `g-set` and the counters.
 //!
-//! A read of one node may miss what another has confirmed a moment ago. It is held to everything that all nodes had
-//! enough time for ([`Calm`]), and that no crash can have erased: many programs keep it in memory.
+//! A read at one node may miss what another has confirmed a moment ago. It only has to include the updates that had enough time to
+//! reach all nodes ([`Calm`]), and that no crash can have erased, since many programs keep their state in memory.
 //!
-//! What more than one right program can answer is left out: values that JSON libraries write in several ways, and
+//! Nothing is judged where correct programs can answer differently: values that JSON libraries write in several ways, and
 //! everything after a request that only the program itself understands.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,7 +45,8 @@ const OTHER_REQUESTS: [&str; 10] = [
     "txn",
 ];
 
-/// The final reads come as long after a fault as [`Calm`] demands, but messages are lost for a moment longer.
+/// How much later than it was sent a final read is taken to be. The final reads wait only as long after a fault as [`Calm`]
+/// demands, but messages are still lost for a moment after the fault, which would otherwise make these reads too early to judge.
 const FINAL_GRACE_US: Micros = 1_000_000;
 
 /// Why a final read that lacks an update proves nothing.
@@ -68,7 +69,7 @@ impl PendingRequest {
     /// What the client of a request waits for; `None` for a request that these checks ignore.
     fn of(asked: &Asked) -> Option<Self> {
         match Self::parse(&asked.body) {
-            // Only before the broadcasts of the workload, each program hears its neighbours.
+            // A user's broadcast is not judged: without `Change::WholeMaelstrom`, it can reach a program that has no topology yet.
             Some(Self::Broadcast(_)) if !asked.is_of_workload => None,
             None if !OTHER_REQUESTS.contains(&asked.kind()) => Some(Self::Other),
             question => question,

@@ -116,7 +116,7 @@ impl Broadcast {
     }
 }
 
-/// The figures of the present test. The limit of a workload's requests is that of these lists, too.
+/// The figures of the present test. Its lists need no limit of their own, because a broadcast workload makes a limited number of requests.
 #[derive(Clone, Debug, Default)]
 pub struct Figures {
     /// Whether the last request of the test has ended.

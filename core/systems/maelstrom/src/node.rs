@@ -206,7 +206,7 @@ impl ProgramNode {
         self.log.truncate(same);
         self.log.extend(new.into_iter().skip(same - kept));
         let first_changed = if same == self.log.len() && same < before {
-            // The last entry that is left shows the end of the log.
+            // The log has only become shorter. Reporting its last entry as appended again tells frames to drop all entries after it.
             same.saturating_sub(1)
         } else {
             same

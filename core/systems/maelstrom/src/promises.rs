@@ -45,7 +45,7 @@ pub struct ProgramChecker {
 #[derive(Clone, Debug, Default)]
 struct ReportedLog {
     entries: Vec<LogEntry>,
-    /// How many entries are the committed ones.
+    /// How many entries at the start of the log are known to match the committed ones.
     checked: usize,
 }
 

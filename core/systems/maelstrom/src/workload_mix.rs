@@ -21,7 +21,7 @@ const MAX_ACTIVE_KEYS: u32 = 24;
 /// After this time a consumer forgets its positions, as if it had crashed.
 const CONSUMER_LIFE_US: Micros = 30_000_000;
 
-/// A consumer asks for another log in one of so many polls: while it has none, and while it has some.
+/// A consumer subscribes to a log in one of this many polls, on average. The first constant applies while it has no subscription.
 const FIRST_ASSIGN: u32 = 2;
 const NEXT_ASSIGN: u32 = 16;
 

@@ -237,7 +237,7 @@ pub(crate) fn start_operation(world: &mut World<PaperRaft>, number: u32) {
     };
     let mut words = vec![PROGRAM.to_owned(), name.to_owned(), operation.key];
     words.extend(operation.value);
-    // The sequence begins after the client's number.
+    // A client's `sequence` starts at its own number plus one, so this is how many commands it has sent before.
     let earlier = operation.sequence - u64::from(number) - 1;
     let client = Client::new(format!("c{number}"), Kind::Workload(number), earlier);
     let id = env.programs.next_id();

@@ -60,7 +60,7 @@ impl Server {
         let (Command::Get(key), Some((_, serial))) = (&proposal.command, &proposal.origin) else {
             return false;
         };
-        // Whoever removes a safeguard means to read without the log.
+        // Removing a safeguard of read-only queries also turns these queries on, because the change would otherwise have no effect.
         let skips_log = self.machine.settings.read_index()
             || CHANGES.into_iter().any(|change| self.breaks(change));
         if !skips_log || !self.is_leader() {

@@ -86,7 +86,7 @@ impl LoadedNode {
         let state = if self.is_down { "down" } else { "up" };
         let Self { term, commit, .. } = self;
         let mut fields = vec![format!("{log}/{term}/{vote}/{commit}/{next_index}/{state}")];
-        // A caller may have changed only the first six fields, so the others give way to them.
+        // A caller may have changed only the first six fields, so the later ones, such as matchIndex, are made consistent with them.
         let match_index: Option<Vec<u64>> =
             self.match_index.as_ref().zip(self.next_index.as_ref()).map(
                 |(all_matched, all_next)| {

@@ -300,7 +300,7 @@ impl Gradebook {
         }
         let person = self.owners.person(self.rows.len());
         let likeness = self.seen[index].add(person, review.recording(), judge);
-        // The row says already that its student has handed in twice.
+        // A student's repetition of their own run needs no note, because the row already says that they have handed in twice.
         let telling = likeness
             .filter(|it| !matches!(it, Likeness::Repeated(_)) && person.names().next().is_some());
         for note in telling

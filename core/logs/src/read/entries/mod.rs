@@ -43,7 +43,7 @@ impl<'a> Entries<'a> {
         });
         let all = series::find(Text(&Vec::from_iter(chars)));
         let found = Self { source, all };
-        // Lists of numbers that differ in length are logs.
+        // All entries have the same number of fields, so lists of numbers that differ in length must be whole logs instead.
         let width = found.entries().next()?.fields.len();
         (!found.has_only_numbers() || found.entries().all(|entry| entry.fields.len() == width))
             .then_some(found)
@@ -110,7 +110,7 @@ impl<'a> Entries<'a> {
         Fields::of(&self.all).is_some_and(|fields| fields.index(&self.all[0].entries[0]).is_some())
     }
 
-    /// What to say if the entries were read as so many logs, although each could be an index and a term.
+    /// The remark for a text that was read as `logs` logs of two terms, although each could be one entry with an index and a term.
     pub(super) fn doubt(&self, logs: usize) -> Option<Wording> {
         let fields = Fields::of(&self.all)?;
         let first = &self.all[0].entries[0];

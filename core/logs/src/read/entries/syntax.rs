@@ -94,7 +94,7 @@ impl Text<'_> {
             while ![first, '\n'].contains(&self.at(at)) {
                 at += 1 + usize::from(self.at(at) == '\\');
             }
-            // An apostrophe has no partner.
+            // A quotation mark that is not closed on its line is an apostrophe, and counts as a single character.
             return Some(if self.at(at) == first {
                 at + 1
             } else {

@@ -202,8 +202,8 @@ fn written(operation: &ClientOperation) -> Option<(&Bytes, &Bytes)> {
     Some((&put.key, &put.value))
 }
 
-/// A read, and the last write before it that it contradicts: every write of the value that was read had ended before
-/// that one began.
+/// Finds a lost write and the read that misses it. The write is the last one that succeeded before the read began, and that began
+/// only after every write of the value that was read had ended.
 fn find_lost<'a>(
     history: &'a ClientHistory,
     conflict: &[&'a ClientOperation],
@@ -351,7 +351,8 @@ fn first_broken(trace: &Trace, observer: &RunObserver) -> Option<Moment> {
         return None;
     };
     let at = trace.get(event)?.at;
-    // The other moments say the rest. An entry in the claim can have a colon, too.
+    // Only the claim before the colon is kept, because the other moments give the details. The claim can quote an entry that
+    // contains a colon, so the last colon before the details is taken where their wording is known.
     let since = evidence.find(" had committed it (event ");
     let end = match since {
         Some(since) => evidence[..since].rfind(": "),

@@ -63,7 +63,7 @@ impl LinearizabilityChecker {
         Self::default()
     }
 
-    /// A checker for a history that begins with any keys.
+    /// A checker for a history before which the keys may have had any contents.
     #[must_use]
     pub fn with_unknown_start() -> Self {
         Self {

@@ -46,7 +46,8 @@ pub(super) enum Found {
 /// All that matters of an order of operations.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Order {
-    /// The uncertain operations that took effect. The fewer, the better: the others still can.
+    /// The uncertain operations that this order assumes to have taken effect. Fewer are better, because an operation that is not
+    /// listed can still take effect later.
     assumed: Vec<u64>,
     /// The certain operations that have their place and are not settled.
     linearized: Vec<u64>,

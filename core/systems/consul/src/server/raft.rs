@@ -23,7 +23,7 @@ use super::lease::Lease;
 use super::raft_node::RaftNode;
 use super::state::{Calls, Leadership, Reported, Server};
 
-/// The number of entries between two snapshots, and of those that stay before one.
+/// The number of entries between two snapshots, and the number of entries that the log keeps although a snapshot covers them.
 const SNAPSHOT_ENTRIES: u64 = 16_384;
 const TRAILING_ENTRIES: u64 = 10_240;
 
@@ -101,7 +101,7 @@ impl Server {
             leadership: None,
             unreachable: None,
             calls: Calls {
-                // Numbers never repeat, not even after a restart.
+                // The identifiers of calls start from the current time, so that none is used again after a restart.
                 sent: effects.now_ms << 20,
                 ..Calls::default()
             },

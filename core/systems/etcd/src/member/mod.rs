@@ -88,7 +88,7 @@ pub struct Member {
 
 #[derive(Clone)]
 enum State {
-    // Boxed: a server is much larger than what is left of it.
+    // Boxed, because a running server is much larger than the data directory that a crash leaves.
     Running(Box<Server>),
     Crashed(Box<DataDir>),
 }

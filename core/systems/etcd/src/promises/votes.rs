@@ -25,7 +25,7 @@ impl ToldVote {
             | MessageKind::Heartbeat
             | MessageKind::HeartbeatResponse
             | MessageKind::Snapshot => None,
-            // The other kinds of message have the next term, or none.
+            // Other messages need not carry the sender's current term: a pre-vote has the next one, and some kinds have none.
             _ => return,
         };
         let node = packet.from;

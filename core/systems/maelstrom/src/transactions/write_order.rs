@@ -201,7 +201,8 @@ impl Graph {
         }
     }
 
-    /// The past of each point of the writers and their readers.
+    /// Returns a function that tells, for a start or a commit of these writers and their readers, which of the writers must have
+    /// started and which must have committed by then.
     fn pasts(&self, writes: &[Write]) -> impl Fn(usize) -> Past {
         let users = writes
             .iter()

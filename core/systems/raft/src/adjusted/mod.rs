@@ -64,7 +64,7 @@ pub(crate) struct Adjusted {
     counted: Rc<Configuration>,
     /// A copy of the changed rules in the settings.
     pub(crate) broken: RuleChanges,
-    /// The changed rules that the node has come to in its present step. No decision depends on them, so a search ignores them.
+    /// The changed rules that have applied in the node's present step. No decision depends on them, so a search ignores them.
     pub(crate) reached: RuleChanges,
     pub(crate) leftovers: Leftovers,
     /// The number of pending disk writes, and how many of them at the end only save a snapshot.

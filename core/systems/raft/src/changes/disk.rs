@@ -14,7 +14,7 @@ use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::Settings;
 
-/// The changes that a node comes to when it crashes.
+/// The rule changes that apply when a node crashes.
 pub(crate) const AT_CRASH: &[RuleChange] = &[
     DeleteBeforeWriting,
     ForgetVote,
@@ -28,7 +28,7 @@ pub(crate) const AT_CRASH: &[RuleChange] = &[
     ApplyTwice,
 ];
 
-/// The changes that a node comes to when it starts: all of [`AT_CRASH`] but the first.
+/// The rule changes that apply when a node starts: all of [`AT_CRASH`] but the first.
 pub(crate) const AT_START: &[RuleChange] = AT_CRASH.split_at(1).1;
 
 /// Whether a message leaves without waiting for the disk.

@@ -16,7 +16,7 @@ use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
 use crate::settings::{Setting, Settings};
 
-/// The changes that a node comes to when its election timer expires.
+/// The rule changes that apply when a node's election timer expires.
 pub(crate) const AT_TIMEOUT: &[RuleChange] = &[ShortTimeout, FixedTimeout];
 
 /// The settings as the timer of a node in this role obeys them.

@@ -86,7 +86,7 @@ impl Server {
         let first = log.first();
         let last = log.last();
         if saved >= first {
-            // The fate was decided by a log that the previous snapshot should have replaced.
+            // `fate` was derived from entries that the previous snapshot should have discarded, so that rule change has had an effect.
             self.raft.reach(&[KeepLogOnSnapshot]);
         }
         match fate {

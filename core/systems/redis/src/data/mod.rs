@@ -209,7 +209,7 @@ impl Keyspace {
         true
     }
 
-    /// Notes the number of a write with those of its arguments that are keys and have just changed.
+    /// Records the number of a write in the keys that it has changed, which are those among its arguments that have no number yet.
     pub(crate) fn note_write(&self, number: u64, arguments: &[Bytes]) {
         for version in arguments.iter().filter_map(|word| self.entries.get(word)) {
             version.written_at.get_or_init(|| number);

@@ -76,7 +76,7 @@ impl Server {
             }
             Body::Ack { offset } => self.acknowledge(from, offset, now_ms, effects),
             Body::Closed => self.on_closed(from, now_ms, effects),
-            // The rest counts only from the present primary.
+            // All other messages are ignored unless they come from the present primary.
             _ if self
                 .replication
                 .primary

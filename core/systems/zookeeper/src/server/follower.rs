@@ -229,7 +229,7 @@ impl Server {
     fn truncate(&mut self, last: u64, effects: &mut Effects) {
         self.storage.truncate(last);
         self.tree = self.storage.files.load();
-        // The last entry that stays replaces itself and all behind it.
+        // Reporting the last remaining entry as appended again tells frames to drop all entries after it.
         effects.event(match self.storage.files.change(last) {
             Some(change) => NodeEvent::Appended {
                 entries: [entry(last, change)].into_iter().collect(),

@@ -254,7 +254,7 @@ impl Marking {
         if choice::is_of_assignment(fragment) {
             return Err(Finding::error("the link belongs to an assignment"));
         }
-        // A run without a task can be one of this task all the same.
+        // A link that names no task may still hold a run of this task, so it is judged as one.
         let Some(read) = TaskSource::from_fragment(fragment) else {
             return Review::begin(&self.task, fragment).map_err(Finding::error);
         };
@@ -264,7 +264,8 @@ impl Marking {
         {
             let note = "the link contains the task but no run; use `Hand in'";
             let attempt = run.ok_or_else(|| Finding::without_run(Verdict::Open, note))?;
-            // `{random}` depends on the number of its line, which a correction of the prose can change.
+            // The value of `{random}` depends on its line number in the task, which a correction of the prose can change. A run
+            // that does not fit the teacher's version of the task is therefore tried with the version in the link.
             let begun =
                 Review::begin(&self.task, attempt).or_else(|_| Review::begin(&linked, attempt));
             return begun.map_err(Finding::error);

@@ -18,7 +18,7 @@ pub(super) enum End {
 }
 
 impl End {
-    /// The end that the name of a command begins with.
+    /// The end of the list that the command's first letter names, as in `LPUSH` and `RPUSH`.
     fn of(call: &Call<'_>) -> Self {
         if call.name().starts_with('l') {
             Self::Left

@@ -79,7 +79,7 @@ fn meanings(headings: Option<&Record>, rows: &[Record], width: usize) -> Vec<Opt
             .count();
         match headings.and_then(|row| vocabulary::meaning(row.text(column))) {
             Some(known) if known.is_exact => Some(known),
-            // `Group project (880)` heads marks, and no group.
+            // A heading such as `Group project (880)` names a column of marks, and not the student's group.
             _ if headings.is_some_and(|row| platforms::item(row.text(column)).is_some()) => {
                 guess(Kind::Other)
             }

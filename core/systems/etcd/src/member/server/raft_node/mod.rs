@@ -142,8 +142,8 @@ impl RaftNode {
         let snapshot_index = ready.snapshot().get_metadata().index;
         self.raw.advance_append_async(ready);
         if snapshot_index > 0 {
-            // The crate would set it only once the snapshot is durable. Before an election it
-            // looks for entries that are not applied, and would count those of the snapshot.
+            // The crate would raise `applied` only once the snapshot is durable. Before an election it looks for entries that are
+            // not applied, and would count those of the snapshot.
             self.raw.raft.raft_log.applied = snapshot_index;
         }
         self.writes.persist_if_idle(&mut self.raw);

@@ -199,7 +199,7 @@ impl Lessor {
         };
         let shown = self.clock.at(now);
         match expiry.expires_at.checked_sub(shown) {
-            // Between the grant and this question, some time passes in any real cluster.
+            // One microsecond is subtracted, because in a real cluster some time always passes between a grant and this query.
             Some(left) => (left.saturating_sub(1) / SECOND_US).cast_signed(),
             None => -((shown - expiry.expires_at) / SECOND_US).cast_signed(),
         }

@@ -63,7 +63,7 @@ impl Export {
             .ok_or_else(refusal)?;
         let mut class = table::read(&records, &Overrides::default())?;
         class.check_size()?;
-        // Without its mark, UTF-16 could not be written back.
+        // UTF-16 without a byte order mark is refused, because the file could not be written back in the same encoding.
         let is_unmarked = bytes.contains(&0) && !matches!(bytes[..], [0xfe | 0xff, ..]);
         if class.students.is_empty() || records[place].cells.len() < 2 || is_unmarked {
             return Err(refusal());

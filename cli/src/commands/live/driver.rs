@@ -427,7 +427,7 @@ impl Driver {
         let Some((named_node, line)) = lines.waiting.pop_front() else {
             return self.ended_lines.push(lines);
         };
-        // The default node is chosen anew for each line, because the previous line may have killed the node that it ran at.
+        // Choose the default node for each line, because the previous line may have killed its own node.
         let node = named_node.unwrap_or_else(|| prompt_node(self.run.frame()));
         self.console.set_prompt_chosen(named_node.is_some());
         lines.running = self.console.submit(&mut self.run, node, &line);

@@ -130,7 +130,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         }
     };
     let mut outline = whole.outline();
-    // Once it is known how the story goes on, the steps that would follow if all went well are no longer listed.
+    // When playback knows what comes next, the panel drops the steps that it only expected.
     if ending.is_some() || knows_future {
         outline.retain_mut(|item| {
             item.ahead.clear();

@@ -268,6 +268,13 @@ impl Ledger {
         if writes.len() < MIN_SUMMED_UP || count_told(Told::NoAnswer) == 0 {
             return None;
         }
+        // Under load, an outcome outlasts later commits and answers, so its numbers have to be final.
+        let is_open = |row: &RequestRow| {
+            row.exchange.told == Told::Waiting || row.fate == Some(RequestFate::Undecided)
+        };
+        if frame.workload.clients > 0 && writes.iter().any(is_open) {
+            return None;
+        }
         let mut committed = 0;
         for row in &writes {
             if !matches!(row.fate?, RequestFate::Undecided | RequestFate::Lost) {

@@ -27,8 +27,8 @@ const MOVES: usize = 90;
 /// for letters awaits an acknowledgement, and in run 25, the first of many entries in such a row is the last applied one.
 /// In run 167, a node stands before its vote for another has left. In run 169, two joint configurations have different
 /// fates, and in run 870, the timeout of a new term ends when the old one would have.
-const RARE: [u64; 14] = [
-    18, 25, 54, 85, 115, 140, 167, 169, 288, 318, 545, 870, 881, 884,
+const RARE: [u64; 16] = [
+    18, 25, 52, 54, 85, 115, 140, 167, 169, 285, 288, 318, 545, 870, 881, 884,
 ];
 
 /// Drawing takes much longer than anything else, so only one stop in so many is drawn.

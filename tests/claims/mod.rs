@@ -149,6 +149,12 @@ fn conclude(runs: &str, findings: Findings) {
 #[test]
 fn sentences_and_pictures_of_etcd_are_true() {
     check(SystemKind::Etcd, 40);
+    // In these runs, the signs of faults leave hardly any room on a phone's wires.
+    let crowded = [9, 18];
+    conclude(
+        "Crowded wires",
+        check_runs(SystemKind::Etcd, crowded.into_iter(), &crowded),
+    );
 }
 
 #[test]
@@ -170,6 +176,11 @@ fn sentences_and_pictures_of_zookeeper_are_true() {
 #[test]
 fn sentences_and_pictures_of_consul_are_true() {
     check(SystemKind::Consul, 12);
+    // In this run, a write is acknowledged while an outcome under load is still shown.
+    conclude(
+        "A late answer",
+        check_runs(SystemKind::Consul, [4].into_iter(), &[]),
+    );
 }
 
 #[test]

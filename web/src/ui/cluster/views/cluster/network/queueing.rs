@@ -17,7 +17,7 @@ const GAP_PX: f64 = 3.0;
 const MAX_SIGN_SHARE: f64 = 0.5;
 const MAX_CROWDED_SIGN_SHARE: f64 = 0.17;
 
-/// The length that a cut leaves to the messages on each of its sides, in em.
+/// The length that a sign leaves to the messages, in em. A cut leaves it on each of its sides.
 const MIN_SIDE_EM: f64 = 3.0;
 
 /// The messages on one wire.
@@ -65,8 +65,8 @@ impl Marks {
         x: f64,
         divides: bool,
     ) -> Option<Sign> {
-        let mut room = Room::of(stretch);
-        let length = room.right - room.left;
+        let whole = Room::of(stretch);
+        let length = whole.right - whole.left;
         // A single symbol stands in a circle.
         let width = |text: &str| match text.chars().count() {
             1 => self.height,
@@ -79,17 +79,20 @@ impl Marks {
         };
         let fits = |text: &&String| width(text) <= share * length;
         let text = texts.iter().find(fits).or(texts.last())?;
-        if divides {
-            let margin = (MIN_SIDE_EM * self.font).min((length - width(text)) / 2.0);
-            room.left += margin;
-            room.right -= margin;
+        let spare = length - width(text);
+        let side = MIN_SIDE_EM * self.font;
+        let room = if divides {
+            whole.widened(-side.min(spare / 2.0))
+        } else {
+            // On a short stretch, the sign reaches beyond the corner, but its middle stays on the wire.
+            whole.widened((side - spare).clamp(0.0, width(text) / 2.0))
+        };
+        let wanted = Area::around(Point::new(x, stretch.y), width(text), self.height);
+        let mut area = [wanted];
+        if !self.queue(&mut area, room) {
+            area = [wanted];
+            self.queue(&mut area, whole);
         }
-        let mut area = [Area::around(
-            Point::new(x, stretch.y),
-            width(text),
-            self.height,
-        )];
-        self.queue(&mut area, room);
         self.taken.extend(area);
         Some(Sign {
             text: text.clone(),
@@ -105,7 +108,7 @@ impl Marks {
         let mut shortest_first = Vec::from_iter(wires);
         shortest_first.sort_by(|one, other| length(one).total_cmp(&length(other)));
         let mut all = Vec::new();
-        for fullest in [Detail::Full, Detail::Short, Detail::Count] {
+        for fullest in [Detail::Full, Detail::Short, Detail::Count, Detail::Bare] {
             let mut marks = self.clone();
             let mut fits = true;
             all.clear();
@@ -230,6 +233,13 @@ impl Room {
         Self {
             left: stretch.start.min(stretch.end),
             right: stretch.start.max(stretch.end),
+        }
+    }
+
+    fn widened(self, by: f64) -> Self {
+        Self {
+            left: self.left - by,
+            right: self.right + by,
         }
     }
 

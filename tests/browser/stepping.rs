@@ -1,6 +1,7 @@
 //! Stepping through a write, and the panel that explains it.
 
 use anyhow::{Result, ensure};
+use serde_json::json;
 
 use crate::keyboard::press;
 use crate::page::{Page, with_page};
@@ -67,5 +68,34 @@ fn the_left_arrow_key_returns_to_the_stop_before() -> Result<()> {
         press(page, "ArrowLeft")?;
         page.wait_for_attribute("event", "data-event", &event.to_string())?;
         page.wait_for_text("sentence", &caption)
+    })
+}
+
+#[test]
+fn the_caption_keeps_up_with_steps_that_interrupt_each_other() -> Result<()> {
+    with_page("stepping-fast", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        page.click("step-write")?;
+        page.wait_for_text("sentence", "appends")?;
+        let start = page.event()?;
+        let mut captions = Vec::new();
+        for _ in 0..4 {
+            captions.push(step(page)?);
+        }
+        for _ in 0..4 {
+            press(page, "ArrowLeft")?;
+        }
+        page.wait_for_attribute("event", "data-event", &start.to_string())?;
+        let motion =
+            json!({ "features": [{ "name": "prefers-reduced-motion", "value": "no-preference" }] });
+        page.session()
+            .developer_tools("Emulation.setEmulatedMedia", &motion)?;
+        page.session().eval(
+            "[1, 2, 3, 4].map(() => document.querySelector('[data-testid=step]').click()).length",
+        )?;
+        // The last step may still be under way.
+        let caption = page.text("sentence")?.unwrap_or_default();
+        ensure!(captions[2..].contains(&caption), "{caption}: {captions:?}");
+        page.wait_for_text("sentence", &captions[3])
     })
 }

@@ -18,8 +18,8 @@ use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::{QuestionState, View};
 use crate::texts::Voice;
 
-use super::Store;
 use super::initial_state::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
+use super::{Store, update};
 
 impl Store {
     /// Executes a command. If it fails, a notice says why.
@@ -87,7 +87,11 @@ impl Store {
     /// Ends what is under way and would get in the way of a command with these properties.
     fn prepare(&self, properties: Properties, view: &mut View) -> Result<(), CommandError> {
         let mut session = self.0.session.borrow_mut();
-        session.finish_glide()?;
+        if session.stepping.is_gliding() {
+            session.finish_glide()?;
+            // The command may begin the next step, whose animation keeps the caption that it finds.
+            update(view, &mut session, true);
+        }
         if properties.needs_run {
             session.finish_opening()?;
         }

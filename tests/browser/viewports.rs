@@ -189,6 +189,23 @@ fn sweep_every_pause_of_the_odd_scenes_fits_the_room() -> Result<()> {
     check_scenes(1)
 }
 
+/// In a low window, a beginner's text stands beside the picture, and shrinks like any other.
+#[test]
+fn a_beginners_wrong_answer_leaves_room_for_the_takeaway_in_a_low_window() -> Result<()> {
+    with_page(
+        "room-low",
+        "#scene=a-write-becomes-durable&pause=7",
+        |page| {
+            wait_for_pause(page, 7)?;
+            press(page, "a")?;
+            skip_to(page, 8)?;
+            let found = faults_in_languages(page, LOW[0], "pause(true)")?;
+            ensure!(found.is_none(), "{found:?}");
+            Ok(())
+        },
+    )
+}
+
 /// Measures that miss a language or a size would pass the tests above, too.
 #[test]
 fn sweep_a_fault_is_found_in_just_its_language_and_size() -> Result<()> {

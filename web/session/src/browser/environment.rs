@@ -291,6 +291,11 @@ pub fn is_single_column() -> bool {
     IN_BROWSER && matches_media("(max-width: 1000px), (max-height: 519px)")
 }
 
+/// Whether a lesson's text stands beneath its picture, as `scenes.css` decides. In a low window, it stands beside it.
+pub fn is_text_beneath_picture() -> bool {
+    IN_BROWSER && matches_media("(max-width: 1000px) and (min-height: 520px)")
+}
+
 /// Whether the user points with a finger.
 pub fn is_touch_screen() -> bool {
     IN_BROWSER && matches_media("(pointer: coarse)")

@@ -35,9 +35,9 @@ pub use dom::{
 pub use encoder::{Encoder, can_write};
 pub use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, has_manual, is_file,
-    is_hidden, is_single_column, is_touch_screen, keep_storage, next_task, now_ms, open_tab,
-    prefers_reduced_motion, print, public_address, random, random_seed, reload, sleep, store,
-    store_in_tab, stored, stored_in_tab, today, with_own_language,
+    is_hidden, is_single_column, is_text_beneath_picture, is_touch_screen, keep_storage, next_task,
+    now_ms, open_tab, prefers_reduced_motion, print, public_address, random, random_seed, reload,
+    sleep, store, store_in_tab, stored, stored_in_tab, today, with_own_language,
 };
 pub use file::{
     ReadFile, download, dropped_file, read_chosen_bytes, read_chosen_text, read_whole, take_chosen,

@@ -22,7 +22,7 @@ pub(crate) fn use_fitted_text() -> NodeRef {
 /// the question and the sentence to remember have to fit.
 fn fit(body: &HtmlElement) {
     // A beginner's text scrolls beneath the picture, which it never takes room from.
-    if browser::is_single_column() && body.matches(".for-beginners > *") == Ok(true) {
+    if browser::is_text_beneath_picture() && body.matches(".for-beginners > *") == Ok(true) {
         return set_fit(body, USUAL[0]);
     }
     let attempt = |is_tall: bool, factors: &[&str], fits: fn(&HtmlElement) -> bool| {

@@ -125,6 +125,18 @@ fn values_in_low_rows_can_be_read_on_a_phone() -> Result<()> {
     check_lesson("a-watch-survives-a-crash", PHONE, false)
 }
 
+/// The labels of these lessons point at a crashed node, and at a leader whose messages are on their way.
+#[test]
+fn an_invitation_covers_no_text() -> Result<()> {
+    check_lesson("the-leader-dies", PROJECTOR, false)?;
+    check_lesson("one-value-then-five-copies", PHONE, false)
+}
+
+#[test]
+fn a_long_watched_key_fits_its_client_on_a_phone() -> Result<()> {
+    check_lesson("what-kubernetes-keeps", PHONE, false)
+}
+
 /// In this window the table is scaled down to fit, which must not make its running text smaller.
 #[test]
 fn a_scaled_table_of_systems_can_be_read_on_a_projector() -> Result<()> {

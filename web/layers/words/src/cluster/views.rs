@@ -207,6 +207,11 @@ pub fn client(voice: Voice, status: &ClientStatus) -> &'static str {
 
 /// The line below a client's name: what the client has heard, or what it uses.
 pub fn client_status(status: &ClientStatus) -> String {
+    client_status_within(status, MAX_NAME_CHARS)
+}
+
+/// Like [`client_status`], where the name of a lock or key has room for about `max_chars` characters.
+pub fn client_status_within(status: &ClientStatus, max_chars: usize) -> String {
     let status = match status {
         ClientStatus::Waiting(1) => views::waits_for_answer(),
         ClientStatus::Waiting(count) => return views::waits_for(*count).text(),
@@ -214,7 +219,7 @@ pub fn client_status(status: &ClientStatus) -> String {
         ClientStatus::Paused => views::client_paused(),
         ClientStatus::Streams(of) => match of {
             StreamUse::Holds(name) | StreamUse::Queues(name) | StreamUse::Watches(name) => {
-                return key_label(name, MAX_NAME_CHARS);
+                return key_label(name, max_chars.min(MAX_NAME_CHARS));
             }
             StreamUse::KeepsAlive => views::a_lease(),
             StreamUse::Reconnects => views::reconnects(),

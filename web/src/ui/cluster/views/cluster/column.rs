@@ -7,6 +7,7 @@ use glassraft_reasons::Answer;
 use glassraft_run::NodeState;
 use yew::prelude::*;
 
+use crate::session::use_view;
 use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::state_class;
@@ -19,6 +20,7 @@ use crate::ui::shared::widgets::px;
 
 use super::catalog::{catalog, source_below};
 use super::content::{Content, NodeContent};
+use super::invitation::shown_invitation;
 use super::layout::Layout;
 use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
 use super::measures::inset;
@@ -51,6 +53,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let shared = Shared {
         pointed: *pointed,
         answer: use_answer(),
+        invited: use_view(|view| Some(shown_invitation(view)?.node)),
         names_terms: !use_named().hides_terms,
         longest: nodes()
             .flat_map(|node| node.cells.iter().flatten())
@@ -73,6 +76,8 @@ struct Shared {
     /// The entry that the user points at, in a log or by a value that it has written.
     pointed: Option<Source>,
     answer: Option<Rc<Answer>>,
+    /// The node at which a lesson's label invites the learner to act.
+    invited: Option<NodeId>,
     /// The width of the longest command in any log.
     longest: f64,
     names_terms: bool,
@@ -95,7 +100,9 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
         row.log + layout.measures.log_height + 6.0
     };
     let answer = shared.answer.as_ref();
-    let note = if answer.is_some_and(|open| has_reason(open, node.node)) {
+    let has_label =
+        shared.invited == Some(node.node) || answer.is_some_and(|open| has_reason(open, node.node));
+    let note = if has_label {
         None
     } else {
         disk_note(layout, content, node, column.width)

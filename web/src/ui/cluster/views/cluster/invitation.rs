@@ -6,7 +6,7 @@ use glassraft_lessons::scene::{Deed, Invitation};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{scenes, systems};
 
 use super::layout::Layout;
@@ -22,14 +22,13 @@ pub(super) struct InvitationLabelProps {
 pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
     let store = use_store();
     let offered = use_view(|view| {
-        let invitation = view.invitation()?;
+        let invitation = shown_invitation(view)?;
         let node = view.frame.node(invitation.node)?;
         let free = FreePlaces {
             below: !has_meter(view, node),
             above: true,
         };
-        let needs_guess = view.throttled.lesson.as_ref()?.needs_guess();
-        (!needs_guess).then(|| (invitation.node, lines(invitation), free))
+        Some((invitation.node, lines(invitation), free))
     });
     let label = offered.and_then(|(node, [what, why], free)| {
         node_hint(&props.layout, node.index(), [&what, &why], free)
@@ -49,6 +48,14 @@ pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
             }
         </g>
     }
+}
+
+/// The lesson's invitation, which appears only once its question has a guess.
+pub(super) fn shown_invitation(view: &View) -> Option<Invitation> {
+    if view.throttled.lesson.as_ref()?.needs_guess() {
+        return None;
+    }
+    view.invitation()
 }
 
 fn lines(Invitation { deed, node }: Invitation) -> [String; 2] {

@@ -74,7 +74,12 @@ fn above(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
     let height = HEIGHT_EM * FONTS_PX.0;
     let bottom = (layout.row_of(node)?.card - TIP_PX).max(height);
     let tip = Point::new(layout.center(node)?.x, bottom);
-    let x = tip.x.min(layout.size.width - width / 2.0).max(width / 2.0);
+    // Near an edge, the label leans towards it, because most of the node's wires run the other way.
+    let off_centre = 4.0 * tip.x / layout.size.width - 2.0;
+    let lean = (width / 2.0 - 2.0 * TIP_PX) * off_centre.clamp(-1.0, 1.0);
+    let x = (tip.x + lean)
+        .min(layout.size.width - width / 2.0)
+        .max(width / 2.0);
     let middle = Point::new(x, bottom - height / 2.0);
     Some((Area::around(middle, width, height), tip))
 }

@@ -11,7 +11,7 @@ use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice, phrase};
 use crate::ui::cluster::views::client::{self, AtNode, bubble, class, corner, result};
 use crate::ui::cluster::views::geometry::{Area, Point};
-use crate::ui::cluster::views::text_width::bold_em;
+use crate::ui::cluster::views::text_width::{bold_em, letters};
 use crate::ui::cluster::views::wrapped_text::{LEADING, line, wrap};
 use crate::ui::shared::widgets::px;
 use crate::words::{self, ClientStatus};
@@ -185,9 +185,10 @@ impl<'a> ClientBox<'a> {
                 phrase!(texts::nodes::ClientAt, client = plain, node).text()
             }
         };
-        let heard = read
-            .as_ref()
-            .map_or_else(|| words::views::client_status(status), result);
+        let heard = match read {
+            Some(found) => result(found),
+            None => words::views::client_status_within(status, letters(width, font)),
+        };
         let texts = [
             ("name", Some(name)),
             ("awaited", awaited.clone()),

@@ -58,17 +58,24 @@ function headline() {
 function pause(mayScroll) {
   const explanation = one('explanation');
   const text = explanation.parentElement;
+  const question = id('question');
+  // On an upright phone, a beginner's whole step scrolls beneath the picture, so each part only has to come into sight.
+  const scrollsWhole = innerHeight > innerWidth && one('scene').matches('.for-beginners');
+  const buttons = all('.scene-buttons button').filter(it => scrollsWhole || it !== one('to-answers'));
+  const next = one('scene-next') ?? one('scene-reveal');
+  const holdsFor = (selector, isRight) =>
+    all(selector).every(it => {
+      if (scrollsWhole) it.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      return isRight(it);
+    });
+  const parts = [`${question} h3`, `${question} li`, id('remember'), ...buttons.map(it => id(it.dataset.testid))];
+  // A first sentence that has become the caption stays here only for screen readers.
   const isRead = mayScroll
     ? heightInSight(text) >= Math.min(text.scrollHeight, 35)
-    : !explanation.textContent || isInSight(explanation);
-  const question = id('question');
-  const buttons = all('.scene-buttons button');
-  const next = one('scene-next') ?? one('scene-reveal');
-  const parts = [`${question} h3`, `${question} li`, id('remember'), ...buttons.map(it => id(it.dataset.testid))];
-  const isFree = all(`${question} li, ${id('remember')}`).every(it => !overlap(box(it), box(next)));
+    : !explanation.querySelector(':scope > :not(.unseen)') || holdsFor(id('explanation'), isInSight);
   return [
-    ...outOfSight(parts),
-    ...unless(isFree, 'a button covers a text'),
+    ...parts.flatMap(part => unless(holdsFor(part, isInSight), `${part} is out of sight`)),
+    ...unless(holdsFor(`${question} li, ${id('remember')}`, it => !overlap(box(it), box(next))), 'a button covers a text'),
     ...unless(next.scrollWidth <= next.clientWidth + 1, 'a label is cut'),
     ...unless(isRead, 'the explanation is cut'),
     ...headline(),

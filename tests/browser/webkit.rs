@@ -47,13 +47,13 @@ fn a_write_a_failover_and_a_partition_give_a_link_that_chromium_opens_too() -> R
     click(session, "step")?;
     read(session, "sentence", "own disk")?;
     click(session, "skip-to-outcome")?;
-    read(session, "outcome", "is committed")?;
+    read(session, "sentence", "is committed, because")?;
 
     let leader = "[data-testid=node-1] .body";
     browser.drag(leader, leader)?;
     click(session, "play")?;
     read(session, "sentence", "election timeout")?;
-    read(session, "outcome", "survived")?;
+    read(session, "sentence", "survived")?;
     click(session, "play")?;
 
     browser.drag("[data-testid=node-2] .body", ".names .title")?;

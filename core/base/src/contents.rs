@@ -1,6 +1,6 @@
 //! What a node of another system than etcd holds.
 
-use std::any::Any;
+use std::any::{Any, TypeId};
 use std::fmt;
 use std::rc::Rc;
 
@@ -29,6 +29,12 @@ pub trait NodeContents: Any + fmt::Debug {
     /// The complete contents, if this value is only a placeholder that builds them on demand.
     #[doc(hidden)]
     fn in_full(&self) -> Option<&dyn NodeContents> {
+        None
+    }
+
+    /// The type of [`Self::in_full`], which is known without building it.
+    #[doc(hidden)]
+    fn full_type(&self) -> Option<TypeId> {
         None
     }
 
@@ -92,8 +98,12 @@ impl Contents {
     /// The contents, if they are of this type.
     #[must_use]
     pub fn get<T: NodeContents>(&self) -> Option<&T> {
-        let own = (&*self.0 as &dyn Any).downcast_ref();
-        own.or_else(|| (self.0.in_full()? as &dyn Any).downcast_ref())
+        let contents = if self.0.full_type() == Some(TypeId::of::<T>()) {
+            self.0.in_full()?
+        } else {
+            &*self.0
+        };
+        (contents as &dyn Any).downcast_ref()
     }
 
     /// A line for the trace.

@@ -3,6 +3,7 @@
 use glassraft_base::{Configuration, NodeId};
 use glassraft_consul::{ConsulContents, Liveness};
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::LazyContents;
 
 use super::finding::Finding;
 use crate::quorum::{is_up, reaches};
@@ -74,6 +75,6 @@ fn gossip(node: &NodeFrame) -> &[(NodeId, Liveness)] {
     let contents = node
         .contents
         .as_ref()
-        .and_then(|own| own.get::<ConsulContents>());
+        .and_then(LazyContents::<ConsulContents>::unlisted);
     contents.map_or(&[], |own| &own.members)
 }

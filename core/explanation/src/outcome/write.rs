@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_base::{Contents, NodeId, RequestId};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_consul::ConsulContents;
 use glassraft_reasons::{CommitNeed, commit_need};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{MessageKind, SystemKind};
+use glassraft_world::{LazyContents, MessageKind, SystemKind};
 
 use super::finding::Fate;
 use crate::fact::{Fact, is_left_behind, rules_out};
@@ -206,7 +206,7 @@ impl Write {
                 && node
                     .contents
                     .as_ref()
-                    .and_then(Contents::get::<ConsulContents>)
+                    .and_then(LazyContents::<ConsulContents>::unlisted)
                     .is_some()
         };
         !is_known_lost

@@ -1,5 +1,6 @@
 //! The times at which sessions end, kept so that an event does not have to visit all of them.
 
+use std::any::TypeId;
 use std::cell::OnceCell;
 use std::fmt;
 
@@ -184,5 +185,68 @@ impl<C: ListsDeadlines> NodeContents for LazyContents<C> {
 
     fn in_full(&self) -> Option<&dyn NodeContents> {
         Some(self.full())
+    }
+
+    fn full_type(&self) -> Option<TypeId> {
+        Some(TypeId::of::<C>())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The contents of some system, which each number makes a different type.
+    #[derive(Clone, Debug)]
+    struct Sample<const SYSTEM: u8>(Vec<(u8, Micros)>);
+
+    impl<const SYSTEM: u8> NodeContents for Sample<SYSTEM> {
+        fn summary(&self) -> String {
+            String::new()
+        }
+
+        fn facts(&self, _: usize) -> Vec<Fact> {
+            Vec::new()
+        }
+
+        fn value(&self, _: &str) -> Option<String> {
+            None
+        }
+
+        fn is_ready(&self) -> bool {
+            true
+        }
+
+        fn equals(&self, _: &dyn NodeContents) -> bool {
+            false
+        }
+    }
+
+    impl ListsDeadlines for Sample<1> {
+        type Key = u8;
+
+        fn set_deadlines(&mut self, deadlines: impl Iterator<Item = (u8, Micros)>) {
+            self.0 = deadlines.collect();
+        }
+
+        fn is_otherwise_same(&self, _: &Self) -> bool {
+            true
+        }
+    }
+
+    /// Each event asks whether its contents are those of another system, which must not cost a walk through all deadlines.
+    #[test]
+    fn the_list_is_built_only_for_a_caller_that_asks_for_its_type() {
+        let deadlines = Deadlines::from_iter([(7, 5)]);
+        let time = LocalTime::default();
+        let contents = Contents::new(LazyContents::new(
+            Sample::<1>(Vec::new()),
+            Some(&deadlines),
+            time,
+        ));
+        let lazy = contents.get::<LazyContents<Sample<1>>>().unwrap();
+        assert!(contents.get::<Sample<2>>().is_none());
+        assert!(lazy.full.get().is_none());
+        assert_eq!(contents.get::<Sample<1>>().unwrap().0, [(7, 5_000)]);
     }
 }

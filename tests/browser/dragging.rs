@@ -141,6 +141,29 @@ fn a_dragged_node_shows_its_role_again_once_the_pointer_has_left() -> Result<()>
     })
 }
 
+/// A touch screen leaves the pointer where a finger has lifted, so the node stays hovered.
+#[test]
+fn a_tapped_node_shows_its_state_instead_of_what_a_click_does() -> Result<()> {
+    with_page("tap-hint", START, |page| {
+        page.session().developer_tools(
+            "Emulation.setTouchEmulationEnabled",
+            &json!({ "enabled": true }),
+        )?;
+        page.leader_after(0)?;
+        pause(page)?;
+        point(page, FINGER[0], &node(2))?;
+        point(page, FINGER[2], &node(2))?;
+        page.wait_until_crashed(2, true)?;
+        let hint = "document.querySelector('[data-testid=node-2]:hover .click-action')";
+        page.wait_for("the hovered node", &format!("!!{hint}"))?;
+        let display = page
+            .session()
+            .eval(&format!("getComputedStyle({hint}).display"))?;
+        ensure!(display == "none", "the hint covers the node's state");
+        Ok(())
+    })
+}
+
 /// Esc cancels a drag wherever it ends, and so does a return to the node. The next click crashes it as usual.
 #[test]
 fn a_cancelled_drag_changes_nothing() -> Result<()> {

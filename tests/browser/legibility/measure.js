@@ -10,6 +10,8 @@ const MIN_COVERED = 0.12;
 // A paler text is not meant to be read, and a paler shape lets a text shine through.
 const MIN_TEXT_OPACITY = 0.25;
 const MIN_COVER_OPACITY = 0.8;
+// Condensed letters have to keep this part of their width, as those of a condensed typeface do.
+const MIN_KEPT_WIDTH = 0.75;
 // The app rounds its sizes to a tenth of a pixel.
 const ROUNDING_PX = 0.05;
 const NEVER_PAINTED = new Set(['script', 'style', 'title', 'option', 'noscript', 'defs', 'line']);
@@ -60,6 +62,15 @@ function fontPx(element, style) {
   return parseFloat(style.fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : element.currentCSSZoom);
 }
 
+// The lines of a range. Chromium reports them as if `textLength` did not condense them, so the element's own box takes precedence.
+function boxesOf(range, element) {
+  const drawn = element.hasAttribute('textLength') ? element.getBoundingClientRect() : null;
+  return [...range.getClientRects()].map(box => {
+    const { left, right, width } = drawn ?? box;
+    return { left, right, top: box.top, bottom: box.bottom, height: box.height, keptWidth: width / box.width };
+  });
+}
+
 // The visible lines of a text node, each with the area of its letters.
 function linesOf(node, style, { opacity, clip, drawing }) {
   const [element, words] = [node.parentElement, node.data.trim()];
@@ -70,9 +81,9 @@ function linesOf(node, style, { opacity, clip, drawing }) {
   range.setEnd(node, node.data.trimEnd().length);
   const { above, below } = blankParts(`${style.fontStyle} ${style.fontWeight} 100px ${style.fontFamily}`, words);
   const px = fontPx(element, style);
-  return [...range.getClientRects()]
-    .map(({ left, right, top, bottom, height }) => ({ left, right, top: top + above * height, bottom: bottom - below * height }))
-    .map(letters => ({ node, element, drawing, words, px, area: intersection(letters, clip) }))
+  return boxesOf(range, element)
+    .map(box => ({ ...box, top: box.top + above * box.height, bottom: box.bottom - below * box.height }))
+    .map(letters => ({ node, element, drawing, words, px, keptWidth: letters.keptWidth, area: intersection(letters, clip) }))
     .filter(line => isNoticeable(line.area));
 }
 
@@ -161,6 +172,9 @@ function overlapFaults(line, number, lines) {
 }
 
 function sizeFaults(line, minFontPx) {
+  if (line.keptWidth < MIN_KEPT_WIDTH) {
+    return [{ kind: 'small', area: line.area, says: `${quoted(line)} is condensed to ${Math.round(100 * line.keptWidth)}%` }];
+  }
   if (line.px >= minFontPx - ROUNDING_PX) return [];
   return [{ kind: 'small', area: line.area, says: `${quoted(line)} has letters of ${line.px.toFixed(1)} px` }];
 }

@@ -114,6 +114,14 @@ fn check_lesson(name: &str, window: View, is_presenting: bool) -> Result<()> {
     })
 }
 
+/// Adds rules to the page's style, to cause a fault on purpose.
+fn plant(page: &Page, rules: &str) -> Result<()> {
+    let script = "const sheet = new CSSStyleSheet();
+        sheet.replaceSync(arguments[0]);
+        document.adoptedStyleSheets.push(sheet);";
+    page.session().run(script, &[json!(rules)]).map(drop)
+}
+
 #[test]
 fn the_first_lesson_can_be_read_on_a_projector() -> Result<()> {
     check_lesson("an-election", PROJECTOR, true)
@@ -135,6 +143,30 @@ fn an_invitation_covers_no_text() -> Result<()> {
 #[test]
 fn a_long_watched_key_fits_its_client_on_a_phone() -> Result<()> {
     check_lesson("what-kubernetes-keeps", PHONE, false)
+}
+
+/// At its full width, the client's “waiting …” would reach the first node's role.
+#[test]
+fn a_condensed_text_is_measured_as_it_is_drawn() -> Result<()> {
+    check_lesson("a-node-joins", PHONE, false)
+}
+
+#[test]
+fn a_text_that_is_condensed_too_far_is_found() -> Result<()> {
+    with_walked_page("legibility-condensed", |page| {
+        let lesson = built_in_scenes().find(|lesson| lesson.name == "a-node-joins");
+        plant(
+            page,
+            ".client .detail[textLength] { letter-spacing: 0.3em }",
+        )?;
+        let planted = measure(page, lesson.as_slice(), PHONE, false)?.faults;
+        let is_condensed = |fault: &String| fault.contains("is condensed");
+        ensure!(
+            !planted.is_empty() && planted.iter().all(is_condensed),
+            "{planted:#?}"
+        );
+        Ok(())
+    })
 }
 
 /// In this window the table is scaled down to fit, which must not make its running text smaller.
@@ -210,10 +242,7 @@ fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
         let rules = planted.map(|(pause, view, rule, _)| {
             format!(".app:has([data-pause='{pause}']):has([data-picture={view}]) {rule}")
         });
-        let plant = "const sheet = new CSSStyleSheet();
-            sheet.replaceSync(arguments[0]);
-            document.adoptedStyleSheets.push(sheet);";
-        page.session().run(plant, &[json!(rules.concat())])?;
+        plant(page, &rules.concat())?;
         let lesson = built_in_scenes().find(|lesson| lesson.name == "an-election");
         let mut faults = measure(page, lesson.as_slice(), WINDOWS[0], false)?.faults;
         for (pause, view, rule, says) in planted {

@@ -34,7 +34,7 @@ pub(crate) fn find_or_install() -> Result<Kubernetes> {
                 .join("tests/tools/kubernetes")
                 .canonicalize()
                 .context("tests/tools/kubernetes")?;
-            cache.install(TOOL, "25 minutes of a processor, once", |folder| {
+            cache.install(TOOL, "3 to 15 minutes on two cores", |folder| {
                 // The option -C has to be the first.
                 go.arg("-C").arg(source).args(["build", "-v", "-o"]);
                 // A folder for several programs ends with a slash.

@@ -23,11 +23,13 @@ fn node(number: u8) -> String {
     format!("[data-testid='node-{number}'] .body")
 }
 
-/// Sends an event of a pointer to the middle of an element.
+/// Sends an event of a pointer to the middle of an element, where a user would see it.
 pub(crate) fn point(page: &Page, event: &str, selector: &str) -> Result<()> {
-    let at = page.session().eval(&format!(
-        "(box => ({{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}))(document.querySelector(`{selector}`).getBoundingClientRect())"
-    ))?;
+    // If an earlier event has resized a drawing, the app learns of that only when the browser paints.
+    let script = "await testClock.paint();
+        const box = document.querySelector(arguments[0]).getBoundingClientRect();
+        return { x: box.x + box.width / 2, y: box.y + box.height / 2 };";
+    let at = page.session().run(script, &[json!(selector)])?;
     let (command, details) = if MOUSE.contains(&event) {
         (
             "Input.dispatchMouseEvent",

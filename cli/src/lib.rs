@@ -7,7 +7,7 @@
 //! |---|---|
 //! | the command line | `arguments/`, `list_option`, `help/` |
 //! | reading | `input`, `built_in` (lessons and tasks by name), `lecture_file`, `hand_ins`, `backup/` (of a real etcd) |
-//! | writing | `output`, `progress`, `promises` (violated properties), `save` |
+//! | writing | `output`, `progress`, `promises` (violated properties), `save`, `status` (the exit status) |
 //! | serving | `server/`, `app_files`, `embedded`, `token`, `voting/` (the phones of a class) |
 //! | processes | `programs/` (students' programs as nodes), `interrupt`, `open_file_limit` |
 //!
@@ -16,9 +16,8 @@
 //!
 //! # Exit statuses
 //!
-//! The exit status is 0 on success, 1 if a property was violated or a lesson or task failed, 2 for invalid input, and 3 if
-//! there is no verdict. Scripts rely on the released output and exit statuses, so stricter statuses need `--strict`, and only
-//! a terminal gets newer wording.
+//! A subcommand that judges something or answers a question ends with a `Status`, whose variants state the rule. Any error
+//! counts as invalid input, and gives the status 2. Scripts rely on the released output, so only a terminal gets newer wording.
 //!
 //! # Adding a subcommand
 //!
@@ -44,6 +43,7 @@ mod progress;
 mod promises;
 mod save;
 mod server;
+mod status;
 mod token;
 mod voting;
 
@@ -55,7 +55,7 @@ use anyhow::bail;
 use clap::error::ErrorKind;
 use clap::{ArgAction, ArgMatches, Command};
 
-use arguments::{effective_words, explain, switch, with_help, with_help_subcommand};
+use arguments::{effective_words, explain, strict_option, switch, with_help, with_help_subcommand};
 use commands::{
     app, check, class, diagnose, exec, experiment, explore, grade, lesson, link, live, logs, man,
     manual, open, practice, record, run, search, soak, task, timing,
@@ -127,11 +127,11 @@ fn program() -> Command {
         .version(env!("CARGO_PKG_VERSION"))
         .disable_version_flag(true)
         .arg(version.help("Print the version."))
+        .arg(strict_option())
         .override_usage("glassraft SUBCOMMAND\n       glassraft [OPTIONS]")
         .after_help(
-            "The exit status is 0 on success, 1 if a checked property was violated, 2 if the input is invalid, and 3 if \
-             there is no verdict on a student's program or from `explore'. Some failures change the \
-             status only with --strict.",
+            "The exit status is 1 if something that was judged has failed, otherwise 3 if something is undecided, and \
+             otherwise 0. Invalid input gives 2. The answer no to a question is not a failure, unless you add --strict.",
         )
         .args_override_self(true)
         .args_conflicts_with_subcommands(true)
@@ -187,7 +187,8 @@ fn help_text(parser: &mut Command, words: &[OsString]) -> String {
             return help::general(declared, &Vec::from_iter(all), length);
         }
     };
-    help::of_subcommand(command, length)
+    // clap passes a global option on to the subcommands only when it builds the whole program.
+    help::of_subcommand(command.arg(strict_option()), length)
 }
 
 /// Reads the saved run of `glassraft live`, if the words before a request for help name one. An invalid value is

@@ -1,13 +1,11 @@
 //! Reports broken promises.
 
 use std::io::{IsTerminal, Write as _};
-use std::process::ExitCode;
 
 use glassraft_run::check::RunObserver;
 use glassraft_world::promises::Verdict;
 
-/// The exit status if a promise was broken.
-const BROKEN: u8 = 1;
+use crate::status::Status;
 
 /// Returns "violated" for a terminal, as in the app and the manual, and "broken" for a pipe or a file, because scripts search for it.
 pub(crate) fn violated(stream: &impl IsTerminal) -> &'static str {
@@ -18,15 +16,10 @@ pub(crate) fn violated(stream: &impl IsTerminal) -> &'static str {
     }
 }
 
-/// Whether a check has ended without a verdict.
-pub(crate) fn is_undecided(observer: &RunObserver) -> bool {
-    !observer.concluded().undecided().is_empty()
-}
-
 /// Prints each broken or undecided promise to standard error. Returns the exit status.
-pub(crate) fn report(observer: &RunObserver) -> ExitCode {
+pub(crate) fn report(observer: &RunObserver) -> Status {
     let observer = observer.concluded();
-    let mut status = ExitCode::SUCCESS;
+    let mut status = Status::Success;
     let promised = observer
         .verdicts()
         .filter(|(promise, _)| promise.is_promised_by(observer.system_kind()));
@@ -34,7 +27,7 @@ pub(crate) fn report(observer: &RunObserver) -> ExitCode {
         let Verdict::Violated { at, evidence, .. } = verdict else {
             continue;
         };
-        status = ExitCode::from(BROKEN);
+        status = Status::Failed;
         let name = promise.name();
         let at = at.0;
         let _stderr_closed = writeln!(
@@ -44,6 +37,7 @@ pub(crate) fn report(observer: &RunObserver) -> ExitCode {
         );
     }
     for promise in observer.undecided() {
+        status = status.max(Status::Undecided);
         let name = promise.name();
         let _stderr_closed = writeln!(
             std::io::stderr(),

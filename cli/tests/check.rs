@@ -33,7 +33,8 @@ fn judge_all(folder: &Path) {
     arguments.extend(known.lines().filter_map(|line| line.split('\t').next()));
     let output = output(&arguments, b"");
     assert_eq!(text(&output.stdout), known);
-    assert_eq!(output.status.code(), Some(0));
+    assert!(known.contains("\tnot linearizable"));
+    assert_eq!(output.status.code(), Some(1));
     assert!(known.lines().count() > 3);
 }
 
@@ -47,7 +48,7 @@ fn a_history_is_read_from_standard_input() {
         INFO  jepsen.util - 1 :ok :read nil\n";
     let output = output(&["check", "--format", "jepsen", "-"], history);
     assert_eq!(text(&output.stdout), "standard input\tnot linearizable\n");
-    assert_eq!(output.status.code(), Some(0));
+    assert_eq!(output.status.code(), Some(1));
 }
 
 #[test]
@@ -389,11 +390,14 @@ fn overlapping_appends(count: usize, outcome: &str) -> String {
     events.collect()
 }
 
-/// Any order of the appends could precede the put, and there are too many to try.
+/// A history in which any order of the appends could precede the put, and there are too many to try.
+pub(crate) fn undecidable_history() -> String {
+    overlapping_appends(30, "ok") + &kv("put", "1", "\"right\"") + &kv("get", "1", "\"wrong\"")
+}
+
 #[test]
 fn a_search_that_is_too_long_is_undecided() {
-    let end = kv("put", "1", "\"right\"") + &kv("get", "1", "\"wrong\"");
-    assert_verdict(&(overlapping_appends(30, "ok") + &end), "undecided");
+    assert_verdict(&undecidable_history(), "undecided");
 }
 
 #[test]

@@ -175,7 +175,13 @@ fn assert_verdicts(name: &str, cases: &[(History, bool)]) {
             arguments.push(file);
         }
         let output = output(&arguments, b"");
-        assert!(output.status.success(), "{}", text(&output.stderr));
+        let has_failure = batch.iter().any(|(_, is_linearizable)| !is_linearizable);
+        assert_eq!(
+            output.status.code(),
+            Some(has_failure.into()),
+            "{}",
+            text(&output.stderr)
+        );
         assert_eq!(text(&output.stdout).lines().count(), batch.len());
         for (line, (_, is_linearizable)) in text(&output.stdout).lines().zip(batch) {
             let expected = if *is_linearizable {

@@ -1,4 +1,4 @@
-//! What all subcommands have in common: `--strict`, `--list`, JSON, links, ports, built-in names and care for files.
+//! What all subcommands have in common: `--list`, JSON, links, ports, built-in names and care for files.
 
 use std::net::TcpListener;
 use std::process::Output;
@@ -12,7 +12,7 @@ const BASE: &str = "http://localhost/raft/";
 
 const FAILING_SOAK: &str = "soak --seeds 0..1 --events 4000 --break apply-twice";
 
-fn folder() -> StandIn {
+pub(crate) fn folder() -> StandIn {
     let folder = StandIn::copy();
     folder.write(
         "bad.log",
@@ -22,100 +22,18 @@ fn folder() -> StandIn {
         "good.log",
         include_str!("histories/etcd/two-writes-at-once.log"),
     );
-    let trace = include_str!("longest-log.jsonl");
-    folder.write("trace.jsonl", trace);
-    let start = Vec::from_iter(trace.lines().take(8)).join("\n");
-    folder.write(
-        "hung.jsonl",
-        start.replace("\"version\":1", "\"version\":2") + "\n",
-    );
+    folder.write("trace.jsonl", include_str!("longest-log.jsonl"));
     folder.write(
         "links.txt",
         "Ada Brandt http://localhost/#task=two-crashes\n",
     );
-    folder.write("fails.txt", "expect no leader\nshow\n");
-    folder.write("unclosed.txt", "echo 'a\n");
-    folder.write("works.txt", "echo '[exit 1]'\nexpect no leader || true\n");
     folder
 }
 
 /// Runs a line in which `_` stands for a space within a word.
-fn run(folder: &StandIn, line: &str) -> Output {
+pub(crate) fn run(folder: &StandIn, line: &str) -> Output {
     let words = Vec::from_iter(line.split(' ').map(|word| word.replace('_', " ")));
     folder.run(&Vec::from_iter(words.iter().map(String::as_str)))
-}
-
-#[test]
-fn strict_notices_each_failure_that_the_script_does_not_handle() {
-    let folder = folder();
-    for (script, status) in [
-        ("expect no leader; echo x", 1),
-        ("expect no leader && echo x; echo y", 1),
-        ("expect no leader; clear", 1),
-        ("expect no leader; expect no leader || true", 1),
-        ("expect no leader &", 1),
-        ("until no leader within 1s &\nsleep 2", 1),
-        ("expect no leader || true; echo x", 0),
-        ("expect no leader && echo x || echo y; echo z", 0),
-        (
-            "sh -c 'expect no leader; true'; echo $(expect no leader; true)",
-            0,
-        ),
-        ("kill leader; retry 20 etcdctl put k v; echo x", 0),
-        ("etcdctl watch k &\nkill %1", 0),
-        ("etcdctl lock k &\nsleep 1\nkill %1\nsleep 1", 0),
-    ] {
-        folder.write("script.txt", format!("{script}\necho end\n"));
-        let ended = run(&folder, "exec script.txt --strict");
-        assert_eq!(ended.status.code(), Some(status), "{script}: {ended:?}");
-        let named = format!("failed is `{}'", script.lines().next().unwrap());
-        let said = String::from_utf8_lossy(&ended.stderr);
-        assert_eq!(said.contains(&named), status == 1, "{script}: {said}");
-    }
-}
-
-#[test]
-fn strict_changes_the_status_but_not_the_output() {
-    let folder = folder();
-    for (line, status) in [
-        ("exec fails.txt", 1),
-        ("exec unclosed.txt", 1),
-        ("exec works.txt", 0),
-        ("check bad.log good.log", 1),
-        ("check good.log", 0),
-        ("logs 21 1 1", 1),
-        ("logs 12 1 1", 0),
-        ("logs 11 11 11; term 1; commit 2", 3),
-        ("timing timeouts 150 150 150; delay 10", 1),
-        ("timing timeouts 150 200 250; delay 10", 0),
-        ("experiment failover --trials 2 --timeout 150", 1),
-        (
-            "experiment failover --trials 2 --timeout 150 --format csv",
-            1,
-        ),
-        ("experiment failover --trials 2", 0),
-        (
-            "explore --logs 1_1_- --terms 2 --entries 1 --goal entry_1_of_n1_is_lost",
-            1,
-        ),
-        (
-            "explore --logs 1_1_- --terms 2 --entries 1 --goal n2_is_leader",
-            0,
-        ),
-        ("diagnose hung.jsonl", 1),
-        ("search xyzzyq", 1),
-        ("run nodes=1", 0),
-        ("soak --seeds 0..1 --events 99", 0),
-    ] {
-        let plain = run(&folder, line);
-        let strict = run(&folder, &format!("{line} --strict"));
-        assert_eq!(
-            (plain.status.code(), strict.status.code()),
-            (Some(0), Some(status)),
-            "{line}: {strict:?}"
-        );
-        assert_eq!(plain.stdout, strict.stdout, "{line}");
-    }
 }
 
 #[test]

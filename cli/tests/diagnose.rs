@@ -116,7 +116,7 @@ fn a_summary_covers_several_files() {
     assert_eq!(json!([last["file"], last["outcome"]]), json!([2, "failed"]));
 }
 
-/// A weak sign in an old trace needs `--failed`, and does not change the exit status.
+/// A weak sign in an old trace needs `--failed`, with which the test counts as failed.
 #[test]
 fn the_user_can_say_that_a_test_failed() {
     let line = TRACE
@@ -125,11 +125,11 @@ fn the_user_can_say_that_a_test_failed() {
         .unwrap()
         + 1;
     let start: String = TRACE.split_inclusive('\n').take(line).collect();
-    let observed = |arguments: &[&str]| {
-        serde_json::from_str::<Value>(&printed(arguments, start.as_bytes(), 0)).unwrap()["observations"].take()
+    let observed = |arguments: &[&str], status| {
+        serde_json::from_str::<Value>(&printed(arguments, start.as_bytes(), status)).unwrap()["observations"].take()
     };
-    assert_eq!(observed(&["--format", "json"]), json!([]));
-    let first = &observed(&["--format", "json", "--failed"])[0];
+    assert_eq!(observed(&["--format", "json"], 0), json!([]));
+    let first = &observed(&["--format", "json", "--failed"], 1)[0];
     assert_eq!(
         json!([first["line"], first["kind"], first["possibility"]]),
         json!([line, "open-handler", true])

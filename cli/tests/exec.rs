@@ -81,7 +81,7 @@ fn each_line_is_answered_before_the_next_is_read() {
         process.run_line("nonsense"),
         "$ nonsense\nbash: nonsense: command not found\nType `help' for a list of commands.\n[exit 127]\n"
     );
-    assert_eq!(process.wait(), Some(0));
+    assert_eq!(process.wait(), Some(1));
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn shell_commands_wait_in_virtual_time() {
         process.run_line("timeout 2 etcdctl get /k"),
         "$ timeout 2 etcdctl get /k\n[exit 124]\n"
     );
-    assert_eq!(process.wait(), Some(0));
+    assert_eq!(process.wait(), Some(1));
 }
 
 /// Standard input can be a file.

@@ -15,6 +15,7 @@ mod diagnose;
 #[cfg(unix)]
 mod examples;
 mod exec;
+mod exit_status;
 mod experiment;
 mod explore;
 mod hand_ins;

@@ -22,7 +22,7 @@ pub(crate) use errors::explain;
 pub(crate) use format::{format_option, wants_json};
 pub(crate) use jobs::{jobs_option, read_jobs};
 pub(crate) use rules::ToBreak;
-pub(crate) use strict::Strict;
+pub(crate) use strict::{is_strict, strict_option};
 pub(crate) use values::{
     bad_number, in_order, number, one_of, parsed, seed, suggesting, system, value, values,
 };

@@ -11,15 +11,20 @@ const PRINTING_SWITCHES: [&str; 4] = ["-h", "--help", "--version", "--list"];
 /// The option, with its value, that only prints something.
 const PRINTING_OPTION: &str = "--break=list";
 
+/// The only option that may stand before a subcommand.
+const GLOBAL_SWITCH: &str = "--strict";
+
 /// The words of a command line that clap gets to see, without the name of the program.
 ///
 /// A command line ends with its first request to print something, so `glassraft scene --list --oops` lists the
 /// lessons, and `glassraft help oops` prints the general help. clap would refuse both. Only the format of a list
 /// may follow.
 pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Vec<OsString> {
-    let subcommand = |at: usize| words.get(at).and_then(|name| program.find_subcommand(name));
+    put_subcommand_first(&mut words);
+    let subcommand = |name: Option<&OsString>| program.find_subcommand(name?);
     if words.first().is_some_and(|first| first == "help") {
-        let topic = subcommand(1).map(Command::get_name);
+        words.retain(|word| word != GLOBAL_SWITCH);
+        let topic = subcommand(words.get(1)).map(Command::get_name);
         let is_check = topic == Some("task") && words.get(2).is_some_and(|word| word == "check");
         return topic
             .into_iter()
@@ -28,7 +33,7 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
             .map(Into::into)
             .collect();
     }
-    let command = subcommand(0).unwrap_or(program);
+    let command = subcommand(words.first()).unwrap_or(program);
     if command.get_name() == "logs" {
         words.iter_mut().for_each(protect_empty_log);
     }
@@ -58,6 +63,16 @@ pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Ve
         }
     }
     words
+}
+
+/// Turns `--strict check` into `check --strict`. clap is told to refuse the app's options before a subcommand, and makes
+/// no exception for a global one.
+fn put_subcommand_first(words: &mut [OsString]) {
+    if let Some(at) = words.iter().position(|word| word != GLOBAL_SWITCH)
+        && !words[at].to_string_lossy().starts_with('-')
+    {
+        words.swap(0, at);
+    }
 }
 
 fn asks_for_json(words: &[OsString]) -> bool {

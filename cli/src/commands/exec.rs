@@ -12,11 +12,12 @@ use glassraft_run::Run;
 use glassraft_share::TableStart;
 use glassraft_world::{Setup, SystemKind};
 
-use crate::arguments::{self, Strict, ToBreak, option, path_operand, subcommand, switch, value};
+use crate::arguments::{self, ToBreak, is_strict, option, path_operand, subcommand, switch, value};
 use crate::commands::logs;
 use crate::input::{BadLine, Lines};
 use crate::output::Output;
 use crate::promises;
+use crate::status::Status;
 
 const DEFAULT_SEED: u64 = 1;
 
@@ -41,8 +42,9 @@ The commands are the same as in the app's console, and `help' lists them all. Fo
 
 A command that does not end by itself, such as `etcdctl watch', is stopped unless its line ends with `&'.
 
-The exit status is 1 if a checked property was violated, and 2 if an option or the file is invalid. Otherwise it is \
-0, even if a command failed, unless you add --strict. To let a command fail even then, write `|| true' after it.";
+As in a shell, a failed command does not stop the script. The exit status is 1 if the last command failed or a checked \
+property was violated, otherwise 3 if a property is undecided, and 2 if an option or the file is invalid. With --strict, \
+any failed command gives the status 1, unless you write `|| true' after it.";
 
 pub(crate) fn command() -> Command {
     subcommand("exec", "Run console commands on a new cluster", DESCRIPTION)
@@ -66,7 +68,6 @@ pub(crate) fn command() -> Command {
                 .help(format!(
                     "Use this random seed, a whole number below 2^64. The default is {DEFAULT_SEED}."
                 )),
-            Strict::option("1 if a command failed, and 3 if a property could not be decided"),
         ])
         .after_help(NOTES)
 }
@@ -147,14 +148,24 @@ pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let mut lines = Lines::open(matches.get_one::<OsString>("file").map(Path::new))?;
     let mut console = start(matches)?;
     let mut unreadable = None;
+    let mut has_last_failed = false;
     while let Some(line) = lines.next()? {
         match line {
-            Ok(line) => write!(output, "{}", console.run_line(&line).unwrap_or_default()),
+            Ok(line) => {
+                let has_command = console.is_command_open() || !is_blank_or_comment(&line);
+                if let Some((transcript, exit)) = console.run_line_with_status(&line) {
+                    write!(output, "{transcript}");
+                    if has_command {
+                        has_last_failed = exit != 0;
+                    }
+                }
+            }
             Err(BadLine { shown, error }) => {
                 writeln!(
                     output,
                     "$ {shown}\nbash: the line cannot be read: {error}\n[exit 2]"
                 );
+                has_last_failed = true;
                 if console.first_failure().is_none() {
                     unreadable.get_or_insert(shown);
                 }
@@ -164,17 +175,22 @@ pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             break;
         }
     }
-    write!(output, "{}", console.finish().unwrap_or_default());
+    if let Some(transcript) = console.finish() {
+        write!(output, "{transcript}");
+        has_last_failed = !transcript.ends_with("[exit 0]\n");
+    }
     output.flush()?;
     let status = promises::report(console.observer());
-    if status != ExitCode::SUCCESS || !matches.get_flag("strict") {
-        return Ok(status);
-    }
-    if let Some(line) = unreadable.as_deref().or(console.first_failure()) {
+    if is_strict(matches)
+        && let Some(line) = unreadable.as_deref().or(console.first_failure())
+    {
         eprintln!("glassraft: the first line that failed is `{line}'");
-        return Ok(ExitCode::FAILURE);
+        return Ok(Status::Failed.into());
     }
-    Ok(Strict::Undecided
-        .when(promises::is_undecided(console.observer()))
-        .status(matches))
+    Ok(status.max(Status::Failed.when(has_last_failed)).into())
+}
+
+fn is_blank_or_comment(line: &str) -> bool {
+    let text = line.trim_start();
+    text.is_empty() || text.starts_with('#')
 }

@@ -17,9 +17,8 @@ use crate::arguments::{self, option, repeatable, subcommand, switch, value, valu
 use crate::built_in::Names;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{
-    CANNOT_TELL, End, Failure, Processes, ProgramPlayer, from_anywhere, no_lesson,
-};
+use crate::programs::{End, Failure, Processes, ProgramPlayer, from_anywhere, no_lesson};
+use crate::status::Status;
 use crate::{input, lecture_file, list_option};
 
 const USAGE: &str = "\
@@ -93,11 +92,7 @@ pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         all_hold &= play(&file, seed, with_text, &mut output)?;
         output.flush()?;
     }
-    Ok(if all_hold {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(Status::Failed.when(!all_hold).into())
 }
 
 /// Prints the names and titles of the built-in lessons.
@@ -188,8 +183,7 @@ fn play_programs(
     let typed = command;
     let command = from_anywhere(command)?;
     let interrupted = interrupt::flag()?;
-    let mut has_failed = false;
-    let mut has_doubt = false;
+    let mut worst = Status::Success;
     for file in files {
         let mut scene = Scene::parse_on(
             &read_lesson(file, Names::EXERCISES)?,
@@ -217,16 +211,13 @@ fn play_programs(
         };
         let failure = print_verdict(player, &result, (with_text, counts_from_zero), output);
         output.flush()?;
-        has_doubt |= failure.is_some();
-        has_failed |= failure.is_some_and(|found| found.is_certain);
+        worst = worst.max(match failure {
+            Some(found) if found.is_certain => Status::Failed,
+            Some(_) => Status::Undecided,
+            None => Status::Success,
+        });
     }
-    Ok(if has_failed {
-        ExitCode::FAILURE
-    } else if has_doubt {
-        ExitCode::from(CANNOT_TELL)
-    } else {
-        ExitCode::SUCCESS
-    })
+    Ok(worst.into())
 }
 
 /// Prints how a lesson with programs has ended. Returns why they have not passed, if they have not.

@@ -13,8 +13,9 @@ use glassraft_share::export::{self, Summary};
 use glassraft_world::promises::Verdict;
 use glassraft_world::{Event, EventId};
 
-use crate::arguments::{Strict, one_of, option, path_operand, subcommand, switch, value};
+use crate::arguments::{one_of, option, path_operand, subcommand, switch, value};
 use crate::output::Output;
+use crate::status::Status;
 use crate::{built_in, input, promises};
 
 /// The maximum number of events in the formats that need all events at once.
@@ -74,13 +75,12 @@ pub(crate) fn command() -> Command {
                 .help(FORMAT_HELP),
             switch("hash").help("Print the hash that identifies the run. Nothing else is printed unless you also \
                                  give --format."),
-            Strict::option("3 if a property could not be decided"),
         ])
         .after_help(format!(
             "The shiviz and perfetto formats include at most the last {MAX_EXPORTED} events. If a checked property \
              is violated, the property and the event that violated it are reported on standard error.\n\nThe exit \
-             status is 0 on success, 1 if a checked property was violated, and 2 if the input is invalid or COND was \
-             not met in time."
+             status is 1 if a checked property was violated, otherwise 3 if one is undecided, and 0 if all hold. It is 2 \
+             if the input is invalid or COND was not met in time."
         ))
 }
 
@@ -144,13 +144,10 @@ pub(crate) fn run(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     output.flush()?;
     let status = promises::report(&played.observer);
     match played.wait {
-        WaitResult::TimedOut(why) if has_condition && status == ExitCode::SUCCESS => {
+        WaitResult::TimedOut(why) if has_condition && status != Status::Failed => {
             bail!("--until: {why}")
         }
-        _ if status == ExitCode::SUCCESS && matches.get_flag("strict") => Ok(Strict::Undecided
-            .when(promises::is_undecided(&played.observer))
-            .status(matches)),
-        _ => Ok(status),
+        _ => Ok(status.into()),
     }
 }
 

@@ -9,10 +9,11 @@ use glassraft_search::{Hit, Index};
 use serde_json::json;
 
 use crate::arguments::{
-    BaseUrl, Strict, format_option, option, repeatable, subcommand, value, values, wants_json,
+    BaseUrl, format_option, is_strict, option, repeatable, subcommand, value, values, wants_json,
 };
 use crate::embedded::Embedded;
 use crate::output::{self, wrapped};
+use crate::status::Status;
 
 const DESCRIPTION: &str = "\
 Finds the lessons, tasks, experiments, rule changes, terms, sections of the manual, and actions and marks of the app that answer a \
@@ -38,8 +39,8 @@ pub(crate) fn command() -> Command {
             .help("Search this language, such as de or pt-BR, as well as English."),
         format_option("the results"),
         BaseUrl::option(),
-        Strict::option("1 if nothing was found"),
     ])
+    .after_help("With --strict, the exit status is 1 if nothing was found.")
 }
 
 /// Prints the results, best first.
@@ -85,7 +86,9 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             first.address
         ))?;
     }
-    Ok(Strict::Failed.when(results.is_empty()).status(matches))
+    Ok(Status::Failed
+        .when(results.is_empty() && is_strict(matches))
+        .into())
 }
 
 /// The tag and the texts of a language. `pt` and `de_AT` name the variant that the app has.

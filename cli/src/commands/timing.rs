@@ -8,16 +8,18 @@ use glassraft_lessons::timing::{End, Names, Outcome, ParsedTiming, Timing, ms};
 use serde_json::{Value, json};
 
 use crate::arguments::{
-    BaseUrl, Strict, format_option, repeatable, subcommand, values, wants_json,
+    BaseUrl, format_option, is_strict, repeatable, subcommand, values, wants_json,
 };
 use crate::output;
+use crate::status::Status;
 
 const DESCRIPTION: &str = "\
 Runs an election of the paper's Raft in which each node has the given election timeout and each link the given delay, \
 and prints who leads and when. Times are in milliseconds, all timers start at 0, and disks take no time.";
 
 const NOTES: &str = "\
-The exit status is 2 if the question cannot be read or you have to choose between its readings. Otherwise it is 0, even if no leader is elected, unless you add --strict.";
+The exit status is 2 if the question cannot be read or you have to choose between its readings, and 3 if the run \
+was stopped before the cluster had settled. Otherwise it is 0, or with --strict 1 if no leader lasts.";
 
 pub(crate) fn command() -> Command {
     let summary = "Find out who leads with given timeouts and delays";
@@ -27,11 +29,7 @@ pub(crate) fn command() -> Command {
             repeatable(Arg::new("question").value_name("QUESTION"))
                 .help("The timeouts and delays, in one argument or several."),
         )
-        .args([
-            format_option("the answer"),
-            BaseUrl::option(),
-            Strict::option("1 if no leader lasts, and 3 if that is unknown"),
-        ])
+        .args([format_option("the answer"), BaseUrl::option()])
         .after_help(NOTES)
 }
 
@@ -68,12 +66,14 @@ pub(crate) fn timing(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     } else {
         report(&question, &outcome, &names, &base)
     })?;
-    let verdict = match outcome.end {
-        End::Stable | End::Shielded => Strict::Passed,
-        End::Open => Strict::Undecided,
-        End::Repeats { .. } | End::NoMajority | End::TooSlow => Strict::Failed,
+    let status = match outcome.end {
+        End::Stable | End::Shielded => Status::Success,
+        End::Open => Status::Undecided,
+        End::Repeats { .. } | End::NoMajority | End::TooSlow => {
+            Status::Failed.when(is_strict(matches))
+        }
     };
-    Ok(verdict.status(matches))
+    Ok(status.into())
 }
 
 fn document(question: &Timing, outcome: &Outcome, names: &Names, base: &BaseUrl) -> Value {

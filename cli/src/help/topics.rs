@@ -329,8 +329,8 @@ const TESTING: &[Topic] = &[
                 "glassraft check etcd_000.log etcd_002.log",
             ),
             (
-                "Fail a script unless a history is linearizable",
-                "glassraft check --strict etcd_002.log",
+                "Print the verdict as JSON",
+                "glassraft check --format json etcd_002.log",
             ),
         ],
     },
@@ -346,8 +346,8 @@ const SCRIPTS: &[Topic] = &[
                 "echo 'kill leader && until leader && show' | glassraft exec --nodes 3",
             ),
             (
-                "Fail a script if a command fails",
-                "echo 'expect leader' | glassraft exec --strict",
+                "Fail a script if any of its commands fails",
+                "echo 'expect leader; show' | glassraft exec --strict",
             ),
         ],
     },

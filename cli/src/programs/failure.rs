@@ -18,9 +18,6 @@ use glassraft_world::promises::Promise;
 use super::cause::{CAUSE, CauseFinder};
 use super::player::{End, ProgramPlayer, START_LIMIT_US};
 
-/// The exit status if nothing has failed, but some result is not certain.
-pub(crate) const CANNOT_TELL: u8 = 3;
-
 /// The computer counts as busy during a span of time if at least `1 / BUSY_PARTS` of the span was lost.
 const BUSY_PARTS: u64 = 3;
 

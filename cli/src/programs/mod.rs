@@ -32,7 +32,7 @@ use glassraft_world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
 
 pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
 pub(crate) use command_line::{from_anywhere, no_lesson, quoted, word};
-pub(crate) use failure::{CANNOT_TELL, Failure};
+pub(crate) use failure::Failure;
 pub(crate) use player::{End, ProgramPlayer};
 pub(crate) use process::Processes;
 pub(crate) use trials::{RunReport, TRIES, Trials};

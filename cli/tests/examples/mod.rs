@@ -30,7 +30,7 @@ use shell::{Shell, commands, without_running};
 const NEEDS_OTHER_SOFTWARE: [&str; 3] = ["--program", "--attach", "grade submissions/"];
 
 /// The examples of the help whose purpose is to find a mistake.
-const FINDS_A_MISTAKE: [&str; 2] = ["--break", "diagnose trace"];
+const FINDS_A_MISTAKE: [&str; 3] = ["--break", "diagnose trace", "etcd_000.log"];
 
 #[test]
 fn the_examples_of_the_manual_work() {

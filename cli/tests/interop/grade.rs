@@ -286,6 +286,22 @@ fn a_failure_is_uncertain_only_if_a_busy_computer_explains_all_of_it() {
     );
 }
 
+/// A value that is written twice leaves Isolation undecided.
+#[test]
+fn a_program_that_cannot_be_checked_has_not_passed() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    write(
+        folder.path(),
+        "store.sh",
+        "exec python3 \"$PROGRAMS/challenges.py\" 6a\n",
+    );
+    let lesson = "---\ntitle: Twice\nsystem: your program\nnodes: 1\n---\n\n## The same value\n\n```console\n\
+        clients 0 workload txn-rw-register\ntxn w 1 1\ntxn w 1 1\ntxn r 1\nexpect no property is violated\n```\n";
+    fs::write(folder.path().join("twice.md"), lesson).expect("the folder can be written to");
+    let grades = grade_folder(folder.path(), "--exercises twice.md", &[]);
+    assert_eq!(grades.status, Some(3), "{}", grades.printed);
+}
+
 /// An echo server that runs a line of Python before it answers `echo`.
 fn echo_after(line: &str) -> String {
     format!(

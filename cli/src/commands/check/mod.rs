@@ -23,11 +23,10 @@ use clap::{ArgMatches, Command};
 use glassraft_run::check::Linearizability;
 use serde_json::json;
 
-use crate::arguments::{
-    Strict, one_of, option, path_operand, repeatable, subcommand, value, values,
-};
+use crate::arguments::{one_of, option, path_operand, repeatable, subcommand, value, values};
 use crate::input;
 use crate::output::Output;
+use crate::status::Status;
 
 use history::History;
 use operation::Format;
@@ -66,8 +65,8 @@ const NOTES: &str = "\
 A file is invalid if it contains no operations, or a line that is neither an operation nor one of the test's own log \
 messages.
 
-The exit status is 0 if every file could be checked, and 2 if the input is invalid. The error message then gives \
-the file and the line. The verdicts change the status only with --strict.";
+The exit status is 1 if a history is not linearizable, otherwise 3 if one is undecided, and 0 if all are linearizable. \
+If the input is invalid, the status is 2, and the error message gives the file and the line.";
 
 pub(crate) fn command() -> Command {
     let summary = "Check whether recorded histories are linearizable";
@@ -86,7 +85,6 @@ pub(crate) fn command() -> Command {
                 .value_parser(one_of(either.to_vec()))
                 .hide_possible_values(true)
                 .help("Print the verdicts as text, which is the default, or as json. The values of --input-format work here too."),
-            Strict::option("1 if a history is not linearizable, and otherwise 3 if one is undecided"),
         ])
         .after_help(NOTES)
 }
@@ -103,17 +101,17 @@ pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         "FILE is missing; use `-' to read standard input"
     );
     let mut output = Output::new();
-    let mut worst = Strict::Passed;
+    let mut worst = Status::Success;
     let mut results = Vec::new();
     for file in files {
         let (name, text) = input::read_text(&file, MAX_HISTORY_BYTES)?;
         let judged = judge(&text, format).map_err(|error| shortened(&error));
-        let (verdict, outcome) = match judged.with_context(|| name.clone())? {
-            Linearizability::Yes => ("linearizable", Strict::Passed),
-            Linearizability::No { .. } => ("not linearizable", Strict::Failed),
-            Linearizability::Undecided => ("undecided", Strict::Undecided),
+        let (verdict, status) = match judged.with_context(|| name.clone())? {
+            Linearizability::Yes => ("linearizable", Status::Success),
+            Linearizability::No { .. } => ("not linearizable", Status::Failed),
+            Linearizability::Undecided => ("undecided", Status::Undecided),
         };
-        worst = worst.max(outcome);
+        worst = worst.max(status);
         if is_json {
             results.push(json!({ "file": name, "verdict": verdict }));
         } else {
@@ -125,7 +123,7 @@ pub(crate) fn check(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         writeln!(output, "{:#}", json!({ "results": results }));
         output.flush()?;
     }
-    Ok(worst.status(matches))
+    Ok(worst.into())
 }
 
 /// The format of the input, and whether the output is JSON. `--format` can name either.

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_diagnosis::{Test, Trace, Verdict};
+use glassraft_diagnosis::{Outcome, Test, Trace, Verdict};
 
 use super::logs;
+use crate::status::Status;
 
 /// The tests of all files, in the order in which they were read.
 #[derive(Default)]
@@ -26,6 +27,7 @@ pub(super) struct Case {
     pub(super) first_line: u32,
     pub(super) last_line: u32,
     pub(super) verdict: Verdict,
+    status: Status,
     /// The logs at the first departure and at the violation, by their lines.
     pub(super) tables: BTreeMap<u32, String>,
 }
@@ -41,6 +43,15 @@ fn tables(test: &Test, verdict: &Verdict) -> BTreeMap<u32, String> {
         .collect()
 }
 
+/// Caveats do not make a test undecided, because those of correct labs often have some.
+fn status(test: &Test, verdict: &Verdict) -> Status {
+    if !verdict.is_clean() || verdict.outcome.is_failure() {
+        return Status::Failed;
+    }
+    let is_doubtful = test.calls.is_empty() || !verdict.observations.is_empty();
+    Status::Undecided.when(verdict.outcome == Outcome::Unknown && is_doubtful)
+}
+
 impl Cases {
     pub(super) fn add(&mut self, name: String, trace: Trace, wants_tables: bool) {
         for test in trace.tests {
@@ -50,6 +61,7 @@ impl Cases {
                 nodes: test.nodes,
                 first_line: test.line,
                 last_line: test.last_line(),
+                status: status(&test, &verdict),
                 tables: if wants_tables {
                     tables(&test, &verdict)
                 } else {
@@ -67,6 +79,12 @@ impl Cases {
 
     pub(super) fn verdicts(&self) -> impl Iterator<Item = &Verdict> {
         self.tests.iter().map(|case| &case.verdict)
+    }
+
+    /// The worst status of all tests.
+    pub(super) fn status(&self) -> Status {
+        let all = self.tests.iter().map(|case| case.status);
+        all.max().unwrap_or(Status::Undecided)
     }
 
     /// What the report calls a test.

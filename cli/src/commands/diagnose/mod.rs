@@ -14,14 +14,12 @@ use std::process::ExitCode;
 use anyhow::{Context as _, anyhow, ensure};
 use clap::{ArgMatches, Command};
 use flate2::read::MultiGzDecoder;
-use glassraft_diagnosis::{
-    FieldNames, MAX_TRACE_BYTES, Outcome, ReadError, Reader, Summary, Trace, Verdict,
-};
+use glassraft_diagnosis::{FieldNames, MAX_TRACE_BYTES, ReadError, Reader, Summary, Trace};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::arguments::{
-    BaseUrl, Strict, format_option, option, path_operand, repeatable, subcommand, switch, value,
-    values, wants_json,
+    BaseUrl, format_option, option, path_operand, repeatable, subcommand, switch, value, values,
+    wants_json,
 };
 use crate::commands::{app, open};
 use crate::input::Input;
@@ -35,8 +33,8 @@ moment. If a test hung or was too slow, it reports what it observes and the usua
 When in doubt, it says that it cannot tell.";
 
 const NOTES: &str = "\
-The exit status is 1 if there is a departure or a violation, 0 if there is none, and 2 if a trace cannot be read. \
-Observations do not change it.";
+The exit status is 1 if there is a departure or a violation, or if a test failed or did not finish. Otherwise it is 3 if \
+a test has no recorded result and either seems to have failed or sent no request, and 0 if not. It is 2 if a trace cannot be read.";
 
 const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
 
@@ -52,7 +50,6 @@ pub(crate) fn command() -> Command {
             switch("failed").help("Say that the tests failed, which a trace of version 1 does not record. Weaker signs are then shown too."),
             format_option("the findings"),
             BaseUrl::option(),
-            Strict::option("1 also if a test failed or did not finish"),
             switch("open").help("Also show the trace in the app, where you can step through it. Of several, the first in the report is shown."),
         ])
         .args(app::options())
@@ -104,12 +101,7 @@ pub(crate) fn diagnose(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             &BaseUrl::read(matches),
         )
     })?;
-    let has_failed = |of: &Verdict| {
-        !of.is_clean() || matches!(of.outcome, Outcome::Failed | Outcome::Unfinished)
-    };
-    let status = Strict::Failed
-        .when(cases.verdicts().any(has_failed))
-        .status(matches);
+    let status = cases.status().into();
     if let Some(bytes) = shown {
         let (mut fragment, routes) = open::file_route(bytes.into())?;
         fragment.extend(
@@ -127,11 +119,7 @@ pub(crate) fn diagnose(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         )
         .map(|_| status);
     }
-    Ok(if cases.verdicts().all(Verdict::is_clean) {
-        status
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(status)
 }
 
 /// Reads a trace, and keeps its text in `copy`.

@@ -11,9 +11,10 @@ use clap::ArgMatches;
 use glassraft_experiments::{Kind, Preset, Summary, csv_header, csv_rows};
 use glassraft_share::link;
 
-use crate::arguments::{BaseUrl, Strict};
+use crate::arguments::{BaseUrl, is_strict};
 use crate::list_option::{self, Item};
 use crate::output::Output;
+use crate::status::Status;
 pub(crate) use options::command;
 use options::{Format, Options};
 use threads::Driver;
@@ -71,7 +72,9 @@ pub(crate) fn experiment(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         }
     }
     output.flush()?;
-    Ok(Strict::Failed.when(has_unfinished).status(matches))
+    Ok(Status::Failed
+        .when(has_unfinished && is_strict(matches))
+        .into())
 }
 
 fn items() -> Vec<Item> {

@@ -6,8 +6,7 @@ use glassraft_experiments::Experiment;
 use glassraft_share::link::fragment_of;
 
 use crate::arguments::{
-    BaseUrl, Strict, jobs_option, number, one_of, option, parsed, read_jobs, subcommand,
-    suggesting, value,
+    BaseUrl, jobs_option, number, one_of, option, parsed, read_jobs, subcommand, suggesting, value,
 };
 use crate::list_option;
 
@@ -24,7 +23,7 @@ const NOTES: &str = "\
 Times are in milliseconds. A RANGE is one number, or two such as 150..300, between which each value is drawn uniformly. \
 To compare failovers, separate the values of a setting with `/'.
 
-The exit status is 2 if the settings are invalid. Otherwise it is 0, even if some trials did not finish, unless you add --strict.";
+The exit status is 2 if the settings are invalid. Otherwise it is 0, or with --strict 1 if a trial did not finish.";
 
 /// The options that the core reads, each with the name of its value and its help.
 const SETTINGS: [(&str, &str, &str); 10] = [
@@ -124,7 +123,6 @@ pub(crate) fn command() -> Command {
             .value_parser(number::<u32>)
             .help("Print only the link to this trial, one for each row."),
         BaseUrl::option(),
-        Strict::option("1 if a trial did not finish"),
         list_option::option("the experiments"),
         jobs_option(),
     ])
@@ -146,10 +144,6 @@ impl Options {
         ensure!(
             link.is_none() || format.is_none(),
             "--link prints only links, so it cannot be used with --format"
-        );
-        ensure!(
-            link.is_none() || !matches.get_flag("strict"),
-            "--link prints only links, so it cannot be used with --strict"
         );
         Ok(Self {
             experiment,

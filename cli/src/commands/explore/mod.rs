@@ -14,13 +14,11 @@ use glassraft_lessons::search::{Answer, Spelling};
 use glassraft_world::SystemKind;
 use glassraft_world::promises::Promise;
 
-use crate::arguments::{Strict, ToBreak, wants_json};
+use crate::arguments::{ToBreak, is_strict, wants_json};
 use crate::output;
+use crate::status::Status;
 use options::Options;
 pub(crate) use options::command;
-
-/// The exit status of a search that has ended without an answer.
-const NO_ANSWER: u8 = 3;
 
 /// The spelling of the answer. Its numbers have no separators, so that a script can read them.
 const ENGLISH: Spelling = Spelling {
@@ -45,7 +43,7 @@ pub(crate) fn explore(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         Ok(answer) => answer,
         Err(unconfirmed) => {
             let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {unconfirmed}");
-            return Ok(ExitCode::from(NO_ANSWER));
+            return Ok(Status::Undecided.into());
         }
     };
     output::print(&if wants_json(matches) {
@@ -53,10 +51,10 @@ pub(crate) fn explore(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     } else {
         report::report(&options, &outcome, &answer)
     })?;
-    Ok(match answer.finding {
-        Some(finding) if finding.violation.is_some() => ExitCode::FAILURE,
-        None if !outcome.is_complete() => ExitCode::from(NO_ANSWER),
-        None if options.question.goal.is_some() => Strict::Failed.status(matches),
-        _ => ExitCode::SUCCESS,
-    })
+    let status = match answer.finding {
+        Some(finding) => Status::Failed.when(finding.violation.is_some()),
+        None if !outcome.is_complete() => Status::Undecided,
+        None => Status::Failed.when(options.question.goal.is_some() && is_strict(matches)),
+    };
+    Ok(status.into())
 }

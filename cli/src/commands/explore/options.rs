@@ -8,8 +8,8 @@ use glassraft_logs::Reading;
 use glassraft_raft::RuleChanges;
 
 use crate::arguments::{
-    BaseUrl, Strict, ToBreak, format_option, jobs_option, number, option, read_jobs, subcommand,
-    value, values,
+    BaseUrl, ToBreak, format_option, jobs_option, number, option, read_jobs, subcommand, value,
+    values,
 };
 use crate::commands::logs;
 
@@ -22,7 +22,8 @@ else the number of states in which there is no violation. With --goal, it looks 
 
 const NOTES: &str = "\
 The exit status is 0 if there is no violation, 1 if the printed run has one, 2 if the input is invalid, and 3 if the \
-search ran out of memory or states. Reaching a goal is not a violation in itself.";
+search ran out of memory or states. Reaching a goal is not a violation in itself. With --strict, the status is also 1 \
+if the goal cannot be reached within the bounds.";
 
 pub(super) struct Options {
     pub(super) question: SearchProblem,
@@ -54,7 +55,6 @@ pub(crate) fn command() -> Command {
             option("goal", "CONDITION").help(format!("Ask whether this can happen, such as `{}'.", Goal::EXAMPLES.join("', `"))),
             format_option("the answer"),
             BaseUrl::option(),
-            Strict::option("1 also if the goal cannot be reached within the bounds"),
         ])
         .next_help_heading("Bounds")
         .args(bounds)

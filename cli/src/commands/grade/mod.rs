@@ -23,10 +23,11 @@ use std::time::Instant;
 use anyhow::Context as _;
 use clap::ArgMatches;
 
-use crate::arguments::{Strict, wants_json};
+use crate::arguments::wants_json;
 use crate::built_in::Names;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
+use crate::status::Status;
 use crate::{list_option, save};
 
 use exercise::{Examiner, Exercise};
@@ -98,15 +99,15 @@ pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         writeln!(output, "\n{}", report::summary(&graded, started.elapsed()));
     }
     output.flush()?;
-    Ok(if examiner.is_interrupted() {
-        ExitCode::from(INTERRUPTED)
-    } else if graded.iter().any(Graded::has_failed) {
-        ExitCode::FAILURE
+    if examiner.is_interrupted() {
+        return Ok(ExitCode::from(INTERRUPTED));
+    }
+    let status = if graded.iter().any(Graded::has_failed) {
+        Status::Failed
     } else {
-        Strict::Undecided
-            .when(graded.iter().any(Graded::is_uncertain))
-            .status(matches)
-    })
+        Status::Undecided.when(graded.iter().any(Graded::is_uncertain))
+    };
+    Ok(status.into())
 }
 
 /// Plays the exercises of one program after the other, `jobs` at a time. Calls `on_graded` when a program has had all.

@@ -8,7 +8,7 @@ use anyhow::{Context as _, ensure};
 use clap::{ArgMatches, Command};
 
 use crate::arguments::{
-    Strict, format_option, number, option, path_operand, path_option, subcommand, value,
+    format_option, number, option, path_operand, path_option, subcommand, value,
 };
 use crate::list_option;
 
@@ -37,8 +37,8 @@ Run these exercises: a comma-separated list of challenges (such as 3d, or 3 for 
 as exercise-1) or lesson files. The default is all challenges, from 1 to 6c.";
 
 const NOTES: &str = "\
-The exit status is 0 on success, 1 if any program failed an exercise, 2 if the options are invalid, and 130 if you \
-pressed Ctrl-C.";
+The exit status is 1 if any program failed an exercise, otherwise 3 if any has the mark ?, and 0 if all passed. It is 2 \
+if the options are invalid, and 130 if you pressed Ctrl-C.";
 
 pub(crate) fn command() -> Command {
     subcommand("grade", "Grade students' programs by running exercises against them", DESCRIPTION)
@@ -51,7 +51,6 @@ pub(crate) fn command() -> Command {
                        {exercise} for the name of the exercise."),
             list_option::option("the built-in exercises"),
             format_option("the grades"),
-            Strict::option("3 if no program failed, but a result is not certain"),
             path_option("json", "FILE").help("Write the grades to FILE as JSON, updating it after each program."),
             path_option("junit", "FILE").help("Write the grades to FILE as JUnit XML, updating it after each program."),
         ])

@@ -14,7 +14,8 @@ use glassraft_lessons::scene::replayed_answers;
 use glassraft_lessons::what_if::Answered;
 use glassraft_logs::{Effort, Possibility, Reading, Table};
 
-use crate::arguments::{Strict, format_option, repeatable, subcommand, values, wants_json};
+use crate::arguments::{format_option, is_strict, repeatable, subcommand, values, wants_json};
+use crate::status::Status;
 use crate::{input, output};
 
 pub(crate) use report::other_readings;
@@ -30,7 +31,8 @@ Write one digit for the term of each entry, with a space between the nodes. `-' 
 one. You can also paste a table with one node on each line, with or without labels.";
 
 const NOTES: &str = "\
-The exit status is 2 if the table cannot be read. Otherwise it is 0, even if Raft cannot reach the logs, unless you add --strict.";
+The exit status is 2 if the table cannot be read, and 3 if it is undecided whether Raft can reach the logs. Otherwise it \
+is 0, or with --strict 1 if Raft cannot reach them.";
 
 pub(crate) fn command() -> Command {
     let summary = "Find out what can happen from a table of logs";
@@ -41,7 +43,6 @@ pub(crate) fn command() -> Command {
                 "The table, in one argument or several, or the name of a file. A single `-' reads standard input.",
             ),
             format_option("the answers"),
-            Strict::option("1 if Raft cannot reach the logs, and 3 if that is undecided"),
         ])
         .after_help(NOTES)
 }
@@ -62,12 +63,12 @@ pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         (report::report(&reading, &answered), answered.answers)
     };
     output::print(&text)?;
-    let verdict = match answers.possible() {
-        Possibility::Yes(_) => Strict::Passed,
-        Possibility::No(_) => Strict::Failed,
-        Possibility::Undecided { .. } => Strict::Undecided,
+    let status = match answers.possible() {
+        Possibility::Yes(_) => Status::Success,
+        Possibility::No(_) => Status::Failed.when(is_strict(matches)),
+        Possibility::Undecided { .. } => Status::Undecided,
     };
-    Ok(verdict.status(matches))
+    Ok(status.into())
 }
 
 /// Reads the table that the words of a command line give.

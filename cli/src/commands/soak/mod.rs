@@ -27,8 +27,9 @@ use serde_json::{Value, json};
 use options::Request;
 pub(crate) use options::command;
 
-use crate::arguments::{BaseUrl, Strict, wants_json};
+use crate::arguments::{BaseUrl, wants_json};
 use crate::output::{self, Output};
+use crate::status::Status;
 use crate::{promises, save};
 
 /// The time between two lines of progress.
@@ -88,12 +89,11 @@ pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     } else {
         print(&summary)?;
     }
-    Ok(match summary.broken {
-        0 => Strict::Undecided
-            .when(summary.undecided > 0)
-            .status(matches),
-        _ => ExitCode::FAILURE,
-    })
+    let status = match summary.broken {
+        0 => Status::Undecided.when(summary.undecided > 0),
+        _ => Status::Failed,
+    };
+    Ok(status.into())
 }
 
 /// Disturbs a cluster for each seed, `jobs` at a time.

@@ -13,8 +13,8 @@ use glassraft_run::soak::SoakOptions;
 use glassraft_world::{MAX_NODES, SystemKind};
 
 use crate::arguments::{
-    self, BaseUrl, Strict, ToBreak, format_option, number, option, path_operand, subcommand,
-    switch, value, wants_json,
+    self, BaseUrl, ToBreak, format_option, number, option, path_operand, subcommand, switch, value,
+    wants_json,
 };
 
 use super::plan_options;
@@ -52,9 +52,9 @@ Perform J runs in parallel. The default is the number of processors, or 4 with -
 most of their time waiting.";
 
 const NOTES: &str = "\
-The exit status is 0 if no violation was found, 1 if a property was violated or a program exited unexpectedly, 2 if \
-the options are invalid or there was nothing to check, 3 if it cannot tell whether a program passed every run, and \
-130 if you interrupted --program with Ctrl-C.";
+The exit status is 1 if a property was violated or a program exited unexpectedly, otherwise 3 if a run is undecided or \
+there was nothing to check, and 0 if every run passed. It is 2 if the options are invalid, and 130 if you interrupted \
+--program with Ctrl-C.";
 
 pub(crate) fn command() -> Command {
     let lines_limit = DEFAULT_LINES_LIMIT.as_secs();
@@ -75,7 +75,6 @@ pub(crate) fn command() -> Command {
             ToBreak::option(),
             format_option("the findings and the summary"),
             BaseUrl::option(),
-            Strict::option("3 if a property could not be decided"),
         ])
         .next_help_heading("Testing your own program")
         .arg(

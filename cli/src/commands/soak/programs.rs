@@ -19,7 +19,8 @@ use glassraft_world::{Exercise, SystemKind};
 use crate::built_in::{self, Kind, Names};
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{CANNOT_TELL, Processes, RunReport, TRIES, Trials, no_lesson};
+use crate::programs::{Processes, RunReport, TRIES, Trials, no_lesson};
+use crate::status::Status;
 use crate::{input, save};
 
 use super::plan_options::Plans;
@@ -101,7 +102,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
     Ok(if search.0.is_interrupted() {
         ExitCode::from(INTERRUPTED)
     } else {
-        status
+        status.into()
     })
 }
 
@@ -119,7 +120,7 @@ struct Search(Trials);
 
 impl Search {
     /// Plays a file several times, and says how often a promise broke. Returns the exit status.
-    fn repeat(&self, name: &str, source: &str, seeds: Range<u64>) -> anyhow::Result<ExitCode> {
+    fn repeat(&self, name: &str, source: &str, seeds: Range<u64>) -> anyhow::Result<Status> {
         let mut runs = 0;
         let mut broken = 0;
         let mut doubts = 0;
@@ -136,13 +137,13 @@ impl Search {
         )?;
         print_line(&format!("{name}: {broken} of {runs} runs failed"))?;
         if broken > 0 {
-            return Ok(ExitCode::FAILURE);
+            return Ok(Status::Failed);
         }
         without_failure(doubts, runs)
     }
 
     /// Plays random faults, and shortens those of the run that broke a promise soonest. Returns the exit status.
-    fn find(&self, random: &RandomRuns) -> anyhow::Result<ExitCode> {
+    fn find(&self, random: &RandomRuns) -> anyhow::Result<Status> {
         let RandomRuns {
             plans,
             seeds,
@@ -189,11 +190,13 @@ impl Search {
             "{runs} runs, {faults} faults, {operations} operations"
         ))?;
         let Some((seed, run)) = soonest else {
-            ensure!(
-                operations > 0 || doubts > 0 || has_leader || self.0.is_interrupted(),
-                "there was nothing to check, because the programs did not complete any {} request",
-                exercise.map_or("`read', `write' or `cas'", Exercise::name)
-            );
+            if operations == 0 && doubts == 0 && !has_leader && !self.0.is_interrupted() {
+                eprintln!(
+                    "glassraft: there was nothing to check, because the programs did not complete any {} request",
+                    exercise.map_or("`read', `write' or `cas'", Exercise::name)
+                );
+                return Ok(Status::Undecided);
+            }
             return without_failure(doubts, runs);
         };
         if *plays_all {
@@ -210,7 +213,7 @@ impl Search {
             plan.title = format!("{} (seed {seed})", broken.what);
         }
         self.write_test(seed, plan, *lines_limit)?;
-        Ok(ExitCode::FAILURE)
+        Ok(Status::Failed)
     }
 
     /// Writes the shortest test that breaks a promise, too.
@@ -271,12 +274,12 @@ impl Search {
 }
 
 /// The exit status of runs of which none has failed.
-fn without_failure(doubts: u64, runs: u64) -> anyhow::Result<ExitCode> {
+fn without_failure(doubts: u64, runs: u64) -> anyhow::Result<Status> {
     if doubts == 0 {
-        return Ok(ExitCode::SUCCESS);
+        return Ok(Status::Success);
     }
     print_line(&format!("{doubts} of {runs} runs were inconclusive"))?;
-    Ok(ExitCode::from(CANNOT_TELL))
+    Ok(Status::Undecided)
 }
 
 fn print_line(line: &str) -> anyhow::Result<()> {

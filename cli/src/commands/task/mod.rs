@@ -18,6 +18,7 @@ use crate::arguments::{
 };
 use crate::built_in::Names;
 use crate::output::Output;
+use crate::status::Status;
 use crate::{hand_ins, input, list_option};
 
 const USAGE: &str = "\
@@ -175,11 +176,7 @@ pub(crate) fn task(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         }
     };
     output.flush()?;
-    Ok(if is_good {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(Status::Failed.when(!is_good).into())
 }
 
 /// Prints the names, systems and titles of the built-in tasks.

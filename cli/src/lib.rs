@@ -131,7 +131,7 @@ fn program() -> Command {
         .override_usage("glassraft SUBCOMMAND\n       glassraft [OPTIONS]")
         .after_help(
             "The exit status is 1 if something that was judged has failed, otherwise 3 if something is undecided, and \
-             otherwise 0. Invalid input gives 2. The answer no to a question is not a failure, unless you add --strict.",
+             otherwise 0. Invalid input gives 2. The answer `no' to a question is not a failure, unless you add --strict.",
         )
         .args_override_self(true)
         .args_conflicts_with_subcommands(true)

@@ -3,6 +3,7 @@
 use glassraft_console::BlockingConsole;
 use glassraft_share::link;
 use glassraft_world::Setup;
+use serde_json::Value;
 
 use crate::check::undecidable_history;
 use crate::conventions::{folder, run};
@@ -93,6 +94,19 @@ fn a_run_with_an_undecided_property_has_not_passed() {
     }
 }
 
+/// In about one of 30 random runs of the paper's Raft, the search for a linearization reaches its limit.
+#[test]
+fn one_undecided_run_among_many_makes_soak_undecided() {
+    let ended = run(&folder(), "soak --system raft --seeds 20..45 --format json");
+    let summary: Value = serde_json::from_slice(&ended.stdout).expect("it is JSON");
+    let undecided = summary["undecided"].as_u64().expect("it is a number");
+    assert!(
+        (1..25).contains(&undecided),
+        "choose other seeds: {summary}"
+    );
+    assert_eq!(ended.status.code(), Some(3), "{summary}");
+}
+
 #[test]
 fn the_last_command_of_a_script_decides_unless_a_property_does() {
     let folder = folder();
@@ -155,6 +169,7 @@ fn the_answer_no_is_a_failure_only_with_strict() {
         ("logs 11 11 11; term 1; commit 2", 3, 3),
         ("timing timeouts 150 150 150; delay 10", 0, 1),
         ("timing timeouts 150 200 250; delay 10", 0, 0),
+        ("timing timeouts 1000 1001 1002; delay 400", 3, 3),
         ("experiment failover --trials 2 --timeout 150", 0, 1),
         (
             "experiment failover --trials 2 --timeout 150 --format csv",

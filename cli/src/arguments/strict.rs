@@ -5,7 +5,7 @@ use clap::{Arg, ArgMatches};
 use super::declare::switch;
 
 const HELP: &str = "\
-Also exit with status 1 if `logs', `timing', `explore', `experiment' or `search' answers no, or if any command of `exec' \
+Also exit with status 1 if `logs', `timing', `explore', `experiment' or `search' answers `no', or if any command of `exec' \
 fails. Other subcommands are not affected.";
 
 pub(crate) fn strict_option() -> Arg {

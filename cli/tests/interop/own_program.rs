@@ -357,6 +357,19 @@ fn a_lesson_that_cannot_be_checked_is_not_passed() {
 }
 
 #[test]
+fn a_program_that_completes_no_request_is_not_passed() {
+    let node = r#"echo '{"dest":"c0","body":{"type":"init_ok"}}'; cat > /dev/null"#;
+    let options = "--time-limit 1 --node-count 1 --faults none --seeds 0..1";
+    let words = ["soak", "--program", node]
+        .into_iter()
+        .chain(options.split(' '));
+    let ended = output(&Vec::from_iter(words), b"");
+    let said = text(&ended.stderr);
+    assert_eq!(ended.status.code(), Some(3), "{said}");
+    assert!(said.contains("there was nothing to check"), "{said}");
+}
+
+#[test]
 fn a_line_that_is_too_long_names_its_limit() {
     let command = "python3 -c \"print('x' * 1100000, flush=True)\"";
     let (_, printed) = play(command, &["exercise-1"]);

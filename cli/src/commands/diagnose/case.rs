@@ -43,7 +43,7 @@ fn tables(test: &Test, verdict: &Verdict) -> BTreeMap<u32, String> {
         .collect()
 }
 
-/// Caveats do not make a test undecided, because those of correct labs often have some.
+/// Caveats do not make a test undecided, because correct labs often get some.
 fn status(test: &Test, verdict: &Verdict) -> Status {
     if !verdict.is_clean() || verdict.outcome.is_failure() {
         return Status::Failed;

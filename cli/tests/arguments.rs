@@ -67,6 +67,11 @@ fn these_lines_succeed() {
         ("help oops", GENERAL_HELP),
         ("help --oops", GENERAL_HELP),
         ("help exec more", "usage: glassraft exec"),
+        (
+            "--strict help task --strict check",
+            "usage: glassraft task check",
+        ),
+        ("--strict exec --help", "usage: glassraft exec"),
         ("--help exec", GENERAL_HELP),
         ("--help=x", GENERAL_HELP),
         ("-hV", GENERAL_HELP),
@@ -149,6 +154,9 @@ fn these_lines_are_refused() {
         ("exec a b --help", "unexpected argument \"b\""),
         ("check -x", "invalid option '-x'; `glassraft check --help'"),
         ("lessn", "did you mean `lesson'?"),
+        ("--strict lessn", "did you mean `lesson'?"),
+        ("--strict --no-open exec", "unexpected argument \"exec\""),
+        ("--strict check -x", "`glassraft check --help'"),
         ("scen", "did you mean `scene'?"),
         ("scene --oops --list", "invalid option '--oops'"),
         ("scene --program --list", "FILE is missing"),
@@ -208,6 +216,15 @@ fn these_lines_are_refused() {
             "{line}: {errors}"
         );
     }
+}
+
+#[test]
+fn the_changelog_begins_with_the_version_that_is_printed() {
+    let mut lines = include_str!("../../CHANGELOG.md").lines();
+    let newest = lines.find_map(|line| line.strip_prefix("## "));
+    let version = newest.expect("each version has a heading");
+    let printed = text(&output(&["--version"], b"").stdout);
+    assert_eq!(printed, format!("glassraft {version}\n"));
 }
 
 #[test]
@@ -294,6 +311,7 @@ fn completions_have_subcommands_options_and_values() {
             "scene",
             "tls-server-name",
             "nemesis",
+            "strict",
             "app-port",
             "page-port",
         ]) {
@@ -324,6 +342,7 @@ fn the_man_page_of_each_subcommand_has_the_options_of_its_help() {
         let page = read(&format!("glassraft-{name}.1"));
         assert_eq!(page, text(&output(&["man", name], b"").stdout));
         let help = text(&output(&["help", name], b"").stdout);
+        assert!(help.contains("  --strict  "), "{name}");
         let options = help.split(|letter: char| !letter.is_ascii_lowercase() && letter != '-');
         for option in options.filter(|word| word.starts_with("--")) {
             assert!(

@@ -12,8 +12,9 @@ use std::fs;
 use std::path::Path;
 
 /// What is in the archive beside the program. The last three make it a package for npm.
-const FILES: [&str; 6] = [
+const FILES: [&str; 7] = [
     "README.md",
+    "CHANGELOG.md",
     "LICENSE-APACHE",
     "LICENSE-MIT",
     "cli/fixtures/glassraft/glassraft.mjs",

@@ -19,7 +19,7 @@ use fnv::FnvHasher;
 const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
 
 /// The files and folders that the app is built from, relative to the root of the repository.
-pub const SOURCES: [&str; 17] = [
+pub const SOURCES: [&str; 18] = [
     "core",
     "common",
     "web",
@@ -31,6 +31,7 @@ pub const SOURCES: [&str; 17] = [
     "rust-toolchain.toml",
     // The manual shows these, because its pages link to them.
     "ARCHITECTURE.md",
+    "CHANGELOG.md",
     "CONTRIBUTING.md",
     "cli/tests/example.rs",
     "examples",

@@ -120,6 +120,15 @@ pub enum Change {
     RedisCopiesBeforeAnswer,
     /// ZooKeeper closes a connection on which a packet exceeds `jute.maxbuffer`.
     ZooKeeperPacketLimit,
+    /// Each link has its own limit of messages, so a full link takes no room from the others. A TCP connection breaks if its
+    /// link drops a message.
+    LimitPerLink,
+    /// After a command of `etcdctl` has failed at one of several endpoints, the next command begins at another.
+    NextEndpointAfterFailure,
+    /// `retry` repeats a command of `etcdctl` that could not connect or log in.
+    RetriedConnections,
+    /// A paused client of etcd with a single endpoint does not read the watch responses of a connection that has since broken.
+    NoStaleWatchResponses,
 }
 
 impl Change {
@@ -167,13 +176,17 @@ impl Change {
             | Self::RedisMoveWithinKey
             | Self::RedisCopiesBeforeAnswer
             | Self::ZooKeeperPacketLimit => Behaviour(13),
+            Self::LimitPerLink
+            | Self::NextEndpointAfterFailure
+            | Self::RetriedConnections
+            | Self::NoStaleWatchResponses => Behaviour(14),
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(13);
+    pub const PRESENT: Self = Self(14);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

@@ -7,7 +7,7 @@
 //! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
-//! `first/` to `twelfth/` are the corpora of behaviours 1 to 12. They never change.
+//! `first/` to `thirteenth/` are the corpora of behaviours 1 to 13. They never change.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -32,8 +32,9 @@ const AFTER_US: u64 = 5_000_000;
 const FOREIGN: [&str; 2] = ["by-hand", "first-session"];
 
 /// The folders of behaviours that are still simulated.
-const EXACT: [(&str, Behaviour); 11] = [
+const EXACT: [(&str, Behaviour); 12] = [
     ("", Behaviour::PRESENT),
+    ("thirteenth", Behaviour(13)),
     ("twelfth", Behaviour(12)),
     ("eleventh", Behaviour(11)),
     ("tenth", Behaviour(10)),

@@ -5,9 +5,9 @@ use glassraft_base::etcd_api::{
     LeaseLeasesRequest, LeaseLeasesResponse, LeaseRevokeRequest, LeaseTimeToLiveRequest,
     LeaseTimeToLiveResponse, PutRequest, Request, Response,
 };
-use glassraft_base::{Micros, NodeId, Role};
+use glassraft_base::{Micros, NodeId, NodeOptions, Role};
 use glassraft_run::LeaseTimer;
-use glassraft_tests::{Lab, get, n};
+use glassraft_tests::{Lab, get, n, put};
 use glassraft_world::{
     Action, ClockChange, EventId, EventKind, LinkChange, MessageKind, NodeEvent, Setup,
 };
@@ -450,5 +450,44 @@ fn leases_survive_restarts_and_snapshots() {
     for node in 1..=3 {
         let response = time_to_live(&mut lab, n(node), 7, true).unwrap();
         assert_eq!((response.keys.len(), response.granted_ttl), (7, 60));
+    }
+}
+
+/// Each member raises a short TTL to its own minimum. The client hears the follower's, whereas the leader's counts.
+#[test]
+fn members_with_different_election_timeouts_violate_no_property() {
+    for (leader_ticks, follower_ticks, told_s, lasts_s) in
+        [(6, 10, 2, 1), (10, 6, 1, 2), (100, 10, 2, 15)]
+    {
+        let options = |election_ticks| NodeOptions {
+            election_ticks,
+            ..NodeOptions::default()
+        };
+        let setup = Setup {
+            nodes: 3,
+            options: options(leader_ticks),
+            ..Setup::default()
+        };
+        let mut lab = Lab::with_setup(setup, 7);
+        lab.run_for(30 * SECOND);
+        let leader = lab.leader();
+        let node = lab.follower();
+        lab.act(Action::Options {
+            node,
+            options: Box::new(options(follower_ticks)),
+        });
+        lab.crash(node);
+        lab.restart(node);
+        lab.run_for(15 * SECOND);
+        assert_eq!(grant(&mut lab, node, 7, 1).unwrap().ttl, told_s);
+        let lease = time_to_live(&mut lab, leader, 7, false).unwrap();
+        assert_eq!(lease.granted_ttl, lasts_s);
+        for _ in 0..20 {
+            lab.run_for(SECOND);
+            lab.succeed(leader, put("a", "1"));
+        }
+        assert_eq!(time_to_live(&mut lab, leader, 7, false).unwrap().ttl, -1);
+        lab.console.poll(&mut lab.run);
+        assert_eq!(lab.console.observer().first_violation(), None);
     }
 }

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{
     EmptyResponse, Error, Event, EventType, HashKvRequest, HashKvResponse, InternalRaftRequest,
     LeaseGrantRequest, LeaseGrantResponse, LeaseRevokeRequest, Operation, PutResponse, Request,
     Response, ResponseHeader, StreamResponse, Version, WatchCreateRequest, WatchResponse,
 };
+use glassraft_base::{NodeOptions, RequestId};
 use glassraft_tests::{Lab, create_watch, n, printed, put, watch};
 use glassraft_world::promises::Promise;
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{EventId, EventKind, MessageKind, StreamEvent};
+use glassraft_world::{Action, EventId, EventKind, MessageKind, StreamEvent};
 use prost::Message as _;
 
 use super::history::{History, change};
@@ -272,6 +272,37 @@ fn a_watcher_continues_where_its_connection_broke() {
     }
 }
 
+/// A paused member confirms several watchers at once.
+#[test]
+fn each_of_several_waiting_watchers_is_judged() {
+    let mut history = watched();
+    for key in ["b", "c"] {
+        stream(&mut history, StreamEvent::Sent(Rc::new(watch(key))));
+    }
+    for watch_id in [1, 2] {
+        let created = WatchResponse {
+            header: header(1),
+            watch_id,
+            created: true,
+            ..WatchResponse::default()
+        };
+        receives(&mut history, created);
+    }
+    for (watch_id, is_right) in [(1, true), (2, false)] {
+        let mut continued = history.clone();
+        let response = WatchResponse {
+            watch_id,
+            ..events(&[(3, "b", "1")])
+        };
+        let event = receives(&mut continued, response);
+        if is_right {
+            continued.assert_no_violation();
+        } else {
+            continued.assert_only_violation(Promise::ReliableWatch, event);
+        }
+    }
+}
+
 /// A notification of progress has no events.
 #[test]
 fn progress_means_that_no_change_is_missing() {
@@ -372,8 +403,18 @@ fn a_lease_is_not_revoked_before_its_time() {
     asked.appends(1, &[&revocation]);
     asked.assert_no_violation();
 
-    let event = history.appends(1, &[&revocation]);
-    history.assert_only_violation(Promise::LeaseLifetime, event);
+    let mut reconfigured = history.clone();
+    reconfigured.acts(Action::Options {
+        node: n(1),
+        options: Box::new(NodeOptions {
+            election_ticks: 5,
+            ..NodeOptions::default()
+        }),
+    });
+    for mut early in [history, reconfigured] {
+        let event = early.appends(1, &[&revocation]);
+        early.assert_only_violation(Promise::LeaseLifetime, event);
+    }
 }
 
 /// Up to behaviour 11, a duplicated proposal was appended twice.

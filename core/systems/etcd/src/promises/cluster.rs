@@ -13,7 +13,8 @@ use super::applied_entries::AppliedEntries;
 use super::committed_log::{Commit, CommittedLog};
 use super::digest;
 use super::entry::{EntryText, NodeEntry};
-use super::leases::{LeaderClock, LeaseChecker, LeaseLeader};
+use super::leader_clocks::LeaderClock;
+use super::leases::{LeaseChecker, LeaseLeader};
 use super::log::ObservedLog;
 use super::revisions::{RevisionLog, write_lost};
 use super::snapshots::SnapshotChecker;
@@ -374,6 +375,7 @@ impl ClusterChecker {
         let leader = since.map(|since| LeaseLeader {
             node,
             since: since.max(clock.resumed_at),
+            may_differ: clock.may_differ,
             log: &observed.log,
         });
         for entry in entries {

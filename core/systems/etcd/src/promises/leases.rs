@@ -4,13 +4,17 @@
 //! the entries that it appends: it must not revoke a lease before its time, nor append anything else
 //! long after it. Leaders whose clocks were changed are not judged, nor is a run after an
 //! election timeout above etcd's default was set.
+//!
+//! Each member raises a short time to live to its own minimum, which depends on its election timeout. The client is told the
+//! value of the member that it has asked, but the leader's value counts. If the members' settings may differ, the leader is
+//! therefore held to the time to live that the client has asked for.
 
 use std::collections::BTreeMap;
 
 use glassraft_base::etcd_api::{Operation, Request, Response, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, text};
 use glassraft_world::StreamEvent;
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{GivenAnswer, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
 
 use super::log::ObservedLog;
@@ -22,19 +26,29 @@ const MAX_LEASES: usize = 500;
 /// looks for expired leases every 0.5 s, and repeats a dropped proposal after 3 s.
 const GRACE_US: Micros = 5_000_000;
 
+/// The lowest minimum that a member can have for a time to live, in µs.
+const LOWEST_MIN_TTL_US: Micros = 1_000_000;
+
+/// The highest such minimum, unless a member's election timeout exceeds etcd's default.
+const HIGHEST_MIN_TTL_US: Micros = 2_000_000;
+
 /// What the checks of leases need to know about a leader.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LeaseLeader<'a> {
     pub(super) node: NodeId,
     /// When the leader last renewed all leases, or continued after a pause.
     pub(super) since: Micros,
+    /// Whether the leader's minimum time to live may differ from that of another member.
+    pub(super) may_differ: bool,
     pub(super) log: &'a ObservedLog,
 }
 
 #[derive(Clone, Debug, Default)]
 struct ObservedLease {
-    /// The lease's time to live; 0 until its client knows the lease.
+    /// The time to live that the client was told; 0 until the client knows the lease.
     ttl_us: Micros,
+    /// The time to live that the client has asked for.
+    requested_ttl_us: Micros,
     /// The earliest possible time of the last renewal.
     renewed_after: Micros,
     /// The latest possible time of the last renewal.
@@ -48,20 +62,26 @@ struct ObservedLease {
 }
 
 impl ObservedLease {
+    /// The shortest time between a renewal and the expiry.
+    fn shortest_us(&self, leader: LeaseLeader<'_>) -> Micros {
+        if leader.may_differ {
+            self.ttl_us
+                .min(self.requested_ttl_us.max(LOWEST_MIN_TTL_US))
+        } else {
+            self.ttl_us
+        }
+    }
+
     /// The longest time between a renewal and the expiry. A time to live is at least one and a half
     /// election timeouts, and a new leader extends it by one.
-    fn longest_us(&self) -> Micros {
-        self.ttl_us * 5 / 3
+    fn longest_us(&self, leader: LeaseLeader<'_>) -> Micros {
+        let ttl_us = if leader.may_differ {
+            self.ttl_us.max(HIGHEST_MIN_TTL_US)
+        } else {
+            self.ttl_us
+        };
+        ttl_us * 5 / 3
     }
-}
-
-/// What is known of a node's sense of time.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct LeaderClock {
-    /// Whether the leader cannot be judged, because its clock or the election timeouts were changed.
-    pub(super) is_changed: bool,
-    /// When the node last continued after a pause.
-    pub(super) resumed_at: Micros,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -87,26 +107,20 @@ impl LeaseChecker {
         }
     }
 
-    /// Records the response to a request that a client sent at the time `sent`. `led_since` is the time from which one node alone has led.
-    pub(super) fn respond(
-        &mut self,
-        response: &Response,
-        sent: Micros,
-        now: Micros,
-        led_since: Option<Micros>,
-    ) {
-        match response {
-            Response::LeaseGrant(granted) => {
-                let ttl_s = Micros::try_from(granted.ttl).unwrap_or(0);
+    /// Records a response to a client. `led_since` is the time from which one node alone has led.
+    pub(super) fn respond(&mut self, told: &GivenAnswer<'_>, led_since: Option<Micros>) {
+        match (told.request, told.response) {
+            (Request::LeaseGrant(grant), Response::LeaseGrant(granted)) => {
                 if let Some(lease) = self.leases.get_mut(&granted.id) {
-                    lease.ttl_us = ttl_s.saturating_mul(1_000_000);
-                    lease.renewed_after = sent;
-                    lease.renewed_before = now;
+                    lease.ttl_us = micros(granted.ttl);
+                    lease.requested_ttl_us = micros(grant.ttl);
+                    lease.renewed_after = told.asked_at;
+                    lease.renewed_before = told.at;
                     self.next_check = 0;
                 }
             }
-            Response::LeaseKeepAlive(renewed) => {
-                self.renew(renewed.id, renewed.ttl, now, led_since);
+            (_, Response::LeaseKeepAlive(renewed)) => {
+                self.renew(renewed.id, renewed.ttl, told.at, led_since);
             }
             _ => {}
         }
@@ -176,9 +190,8 @@ impl LeaseChecker {
         if let Some(Operation::LeaseRevoke(revoke)) = operation
             && let Some(lease) = self.leases.get_mut(&revoke.id)
         {
-            let is_early = now < lease.renewed_after + lease.ttl_us;
             if let Some(leader) = leader
-                && is_early
+                && now < lease.renewed_after + lease.shortest_us(leader)
                 && !lease.is_given_up
                 && lease.revoked_by.is_empty()
             {
@@ -187,7 +200,7 @@ impl LeaseChecker {
                     leader.node,
                     revoke.id,
                     text::tenths(lease.renewed_after),
-                    lease.ttl_us / 1_000_000
+                    lease.shortest_us(leader) / 1_000_000
                 );
                 report.violation(Promise::LeaseLifetime, evidence);
             }
@@ -208,7 +221,8 @@ impl LeaseChecker {
             if lease.ttl_us == 0 {
                 return lease.revoked_by.is_empty();
             }
-            let latest = leader.since.max(lease.renewed_before) + lease.longest_us() + GRACE_US;
+            let latest =
+                leader.since.max(lease.renewed_before) + lease.longest_us(leader) + GRACE_US;
             if now <= latest {
                 next_check = next_check.min(latest);
                 return true;
@@ -229,4 +243,9 @@ impl LeaseChecker {
         });
         self.next_check = next_check;
     }
+}
+
+/// A time to live in µs. A negative one counts as 0.
+fn micros(ttl_s: i64) -> Micros {
+    Micros::try_from(ttl_s).map_or(0, |seconds| seconds.saturating_mul(1_000_000))
 }

@@ -51,6 +51,7 @@ mod cluster;
 mod committed_log;
 mod digest;
 mod entry;
+mod leader_clocks;
 mod leases;
 mod log;
 mod revisions;
@@ -68,17 +69,12 @@ use std::rc::Rc;
 use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::{MAX_NODES, Micros, NodeId};
 use glassraft_world::promises::{Checker, GivenAnswer, Promise, Reporter};
-use glassraft_world::{
-    Action, Event, EventId, EventKind, MessageFault, TimeoutRange, founded_cluster,
-};
+use glassraft_world::{Action, Event, EventId, EventKind, MessageFault, founded_cluster};
 
 use cluster::ClusterChecker;
-use leases::LeaderClock;
+use leader_clocks::LeaderClocks;
 use votes::ToldVote;
 use watches::WatchChecker;
-
-/// etcd's default election timeout, in µs. Leases are not judged once a longer one was set.
-const ELECTION_TIMEOUT_US: Micros = 1_000_000;
 
 /// Checks every event of a run against the promises about nodes.
 ///
@@ -93,7 +89,7 @@ pub struct EtcdChecker {
     /// The event in which each node was last restored from a snapshot.
     restored_at: [Option<EventId>; MAX_NODES as usize],
     told: [ToldVote; MAX_NODES as usize],
-    clocks: [LeaderClock; MAX_NODES as usize],
+    clocks: LeaderClocks,
     watches: WatchChecker,
     /// The event after the last action that can make a message: a duplication, or an order to the paper's Raft.
     made_by_user: Option<EventId>,
@@ -108,7 +104,7 @@ impl Default for EtcdChecker {
             cluster_of: [0; MAX_NODES as usize],
             restored_at: [None; MAX_NODES as usize],
             told: [ToldVote::default(); MAX_NODES as usize],
-            clocks: [LeaderClock::default(); MAX_NODES as usize],
+            clocks: LeaderClocks::default(),
             watches: WatchChecker::default(),
             made_by_user: None,
             loading: None,
@@ -119,6 +115,7 @@ impl Default for EtcdChecker {
 impl Checker for EtcdChecker {
     fn observe(&mut self, event: &Event, report: &mut Reporter<'_>) {
         let now = event.at;
+        let is_automatic = event.cause().is_some();
         if self
             .loading
             .take_if(|order| event.cause() != Some(*order))
@@ -128,8 +125,9 @@ impl Checker for EtcdChecker {
         }
         match &event.kind {
             EventKind::Node { node, event } => {
+                self.clocks.observe(*node, event, now);
                 let cluster = &mut self.clusters[self.cluster_of[node.index()]];
-                cluster.observe(*node, event, now, self.clocks[node.index()], report);
+                cluster.observe(*node, event, now, self.clocks.of(*node), report);
             }
             // A hand-made message, or the copy of an old one, says nothing about what its sender remembers now.
             EventKind::Sent { packet, .. } if self.made_by_user != Some(report.event) => {
@@ -152,9 +150,8 @@ impl Checker for EtcdChecker {
             } => {
                 let cluster = &mut self.clusters[self.cluster_of[node.index()]];
                 let revisions = &cluster.revisions;
-                let resumed_at = self.clocks[node.index()].resumed_at;
                 self.watches
-                    .observe(*id, (now, *node), resumed_at, event, revisions, report);
+                    .observe(*id, *node, is_automatic, event, revisions, report);
                 let led_since = cluster.led_since();
                 cluster.leases.observe_stream(event, now, led_since);
             }
@@ -173,7 +170,7 @@ impl Checker for EtcdChecker {
         let revisions = &mut cluster.revisions;
         let leases = &mut cluster.leases;
         revisions.respond(told.node, told.request, told.response, report);
-        leases.respond(told.response, told.asked_at, told.at, led_since);
+        leases.respond(told, led_since);
     }
 
     fn is_undecided(&self, promise: Promise) -> bool {
@@ -198,14 +195,8 @@ impl EtcdChecker {
     }
 
     fn apply_action(&mut self, id: EventId, now: Micros, action: &Rc<Action>) {
+        self.clocks.apply_action(action, now);
         match &**action {
-            Action::Clock { node, .. } => self.clocks[node.index()].is_changed = true,
-            Action::Resume { node } => self.clocks[node.index()].resumed_at = now,
-            changed if election_timeout_us(changed) > Some(ELECTION_TIMEOUT_US) => {
-                for clock in &mut self.clocks {
-                    clock.is_changed = true;
-                }
-            }
             Action::StartProgram { words, .. }
                 if action.is_order() && words.get(1).is_some_and(|word| word == "load") =>
             {
@@ -300,13 +291,5 @@ impl EtcdChecker {
         }
         let younger = self.remove_cluster(younger);
         self.clusters[older].merge(younger, report);
-    }
-}
-
-/// The minimum election timeout that an action sets.
-fn election_timeout_us(action: &Action) -> Option<Micros> {
-    match action {
-        Action::Options { options, .. } => Some(options.election_timeout_us()),
-        _ => Some(TimeoutRange::of(action)?.range?.min_us),
     }
 }

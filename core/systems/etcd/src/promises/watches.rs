@@ -5,16 +5,19 @@
 //! to have exactly the changes that follow, with their previous values, and a notification none that is missing.
 //!
 //! A watcher is judged from the response that creates it. After a broken connection, its client creates it again, perhaps at another
-//! member, and it must continue exactly where it was. If the client was paused or has cancelled a watcher, the events do not tell
-//! where that is, so the watcher is judged from the revision that the client asks for.
+//! member, and it must continue exactly where it was. If the client has cancelled a watcher, whose ID may have passed to another, the events
+//! do not tell where that is, so the watcher is judged from the revision that the client asks for.
+//!
+//! The response that creates a watcher does not name its request. A member answers these requests in order, so the checker keeps
+//! those that can still reach the member in a queue.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, VecDeque};
 
 use glassraft_base::etcd_api::{
     ALL_WATCHERS, Event, EventType, FilterType, KeyRange, KeyValue, StreamRequest, StreamResponse,
-    Version, WatchCreateRequest, WatchRequestUnion, WatchResponse,
+    Version, WatchCreateRequest, WatchRequest, WatchRequestUnion, WatchResponse,
 };
-use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{ProgramEvent, StreamEvent};
 
@@ -30,12 +33,24 @@ struct Watcher {
     received: usize,
 }
 
+/// Whether the process of a stream's client is paused.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Pause {
+    #[default]
+    Running,
+    Paused,
+    /// The connection has broken during the pause, so no request reaches a member until the client continues.
+    Disconnected,
+}
+
 /// The watchers of one stream.
 #[derive(Clone, Debug, Default)]
 struct Stream {
-    /// The requests for watchers without a response, with their times. While the connection is broken they are lost,
-    /// and the client repeats them.
-    requested: Vec<(Micros, WatchCreateRequest)>,
+    /// The requests for watchers without a response, oldest first.
+    requested: VecDeque<WatchCreateRequest>,
+    /// Whether the client has begun to repeat its requests since the stream last broke.
+    is_restored: bool,
+    pause: Pause,
     /// The watchers, by watch ID.
     watchers: BTreeMap<i64, Watcher>,
     /// The next revision of each watcher that has yet to be created again, by watch ID.
@@ -48,42 +63,34 @@ struct Stream {
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
     streams: BTreeMap<RequestId, Stream>,
-    /// The streams whose clients are paused. These may yet read responses from a connection that has since broken, which
-    /// must not be taken for responses to later requests.
-    paused: BTreeSet<RequestId>,
 }
 
 impl WatchChecker {
     pub(super) fn observe_client(&mut self, id: RequestId, event: &ProgramEvent) {
-        if *event == ProgramEvent::Paused {
-            self.paused.insert(id);
-        } else {
-            self.paused.remove(&id);
+        if let Some(stream) = self.streams.get_mut(&id) {
+            stream.pause = match event {
+                ProgramEvent::Paused => Pause::Paused,
+                _ => Pause::Running,
+            };
         }
     }
 
+    /// Checks an event of a stream. `is_automatic` says that no action of the user has caused it directly.
     pub(super) fn observe(
         &mut self,
         id: RequestId,
-        (now, node): (Micros, NodeId),
-        resumed_at: Micros,
+        node: NodeId,
+        is_automatic: bool,
         event: &StreamEvent,
         revisions: &RevisionLog,
         report: &mut Reporter<'_>,
     ) {
         match event {
             StreamEvent::Opened(request) | StreamEvent::Sent(request) => {
-                if let StreamRequest::Watch(request) = &**request
-                    && let Some(WatchRequestUnion::Create(create)) = &request.request
-                    && !self.paused.contains(&id)
-                {
+                if let StreamRequest::Watch(watch) = &**request {
+                    let is_repeated = is_automatic && matches!(event, StreamEvent::Sent(_));
                     let stream = self.streams.entry(id).or_default();
-                    stream.requested.push((now, create.clone()));
-                }
-                if let StreamRequest::Watch(request) = &**request
-                    && let Some(WatchRequestUnion::Cancel(_)) = &request.request
-                {
-                    self.streams.entry(id).or_default().has_cancelled = true;
+                    stream.send(watch, is_repeated);
                 }
             }
             StreamEvent::Received(response) => {
@@ -95,7 +102,7 @@ impl WatchChecker {
                 }
                 if let StreamResponse::Watch(response) = &**response
                     && let Some(stream) = self.streams.get_mut(&id)
-                    && let Some(revision) = stream.receive((now, resumed_at), response, revisions)
+                    && let Some(revision) = stream.receive(response, revisions)
                 {
                     let evidence = format!(
                         "the events that {node} sent to a watcher differ from the changes at \
@@ -104,16 +111,12 @@ impl WatchChecker {
                     report.violation(Promise::ReliableWatch, evidence);
                 }
             }
-            StreamEvent::Broke(_) if self.paused.contains(&id) => {
-                self.streams.remove(&id);
-            }
             StreamEvent::Broke(_) => {
                 if let Some(stream) = self.streams.get_mut(&id) {
                     stream.interrupt();
                 }
             }
             StreamEvent::Closed(_) => {
-                self.paused.remove(&id);
                 self.streams.remove(&id);
             }
         }
@@ -121,9 +124,28 @@ impl WatchChecker {
 }
 
 impl Stream {
+    /// Records a request, which the client either sends for the user or repeats on a new connection.
+    fn send(&mut self, request: &WatchRequest, is_repeated: bool) {
+        if is_repeated && !std::mem::replace(&mut self.is_restored, true) {
+            // The user's requests were lost while there was no connection, and are among those that follow.
+            self.requested.clear();
+        }
+        match &request.request {
+            Some(WatchRequestUnion::Create(create)) if self.pause != Pause::Disconnected => {
+                self.requested.push_back(create.clone());
+            }
+            Some(WatchRequestUnion::Cancel(_)) => self.has_cancelled = true,
+            _ => {}
+        }
+    }
+
     /// Remembers where each watcher has to continue. One that is amid the fragments of a response receives them all again.
     fn interrupt(&mut self) {
         self.requested.clear();
+        self.is_restored = false;
+        if self.pause == Pause::Paused {
+            self.pause = Pause::Disconnected;
+        }
         for (id, watcher) in std::mem::take(&mut self.watchers) {
             if watcher.received == 0 {
                 self.interrupted.insert(id, watcher.next);
@@ -147,18 +169,13 @@ impl Stream {
     }
 
     /// Returns the revision at which a watcher got something else than the changes of its keys.
-    fn receive(
-        &mut self,
-        (now, resumed_at): (Micros, Micros),
-        response: &WatchResponse,
-        revisions: &RevisionLog,
-    ) -> Option<i64> {
+    fn receive(&mut self, response: &WatchResponse, revisions: &RevisionLog) -> Option<i64> {
         let header = response.header.as_ref()?;
         self.has_cancelled |= response.canceled;
         let interrupted_at = self.interrupted.remove(&response.watch_id);
         if response.created
+            && let Some(create) = self.requested.pop_front()
             && !response.canceled
-            && let Some(create) = self.created(now, resumed_at)
         {
             let next = match interrupted_at {
                 Some(revision) if !self.has_cancelled => revision,
@@ -188,21 +205,6 @@ impl Stream {
             return watcher.receive_progress(header.revision, revisions);
         }
         watcher.receive(response, revisions)
-    }
-
-    /// The request of a watcher that the node has created now. `None` if it is not known: then the watcher is not
-    /// judged.
-    fn created(&mut self, now: Micros, resumed_at: Micros) -> Option<WatchCreateRequest> {
-        let (at, _) = self.requested.last()?;
-        if (*at == now && resumed_at != now) || self.requested.len() == 1 {
-            // A node that runs answers at once, so earlier requests were lost.
-            let (_, create) = self.requested.pop()?;
-            self.requested.clear();
-            return Some(create);
-        }
-        // A node that was paused answers several requests in their order, and some before them may be lost.
-        self.requested.remove(0);
-        None
     }
 }
 

@@ -1,11 +1,13 @@
 //! Watchers during crashes, partitions, pauses and leader changes.
 
+use glassraft_base::Behaviour;
 use glassraft_base::etcd_api::{
     CompactionRequest, Request, WatchCancelRequest, WatchCreateRequest, WatchRequestUnion,
 };
 use glassraft_run::Run;
 use glassraft_tests::{Lab, create_watch, put, trace, watch};
-use glassraft_world::{Action, Setup};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, ProgramAction, Setup};
 
 use super::{Client, SECOND_US, apply_everywhere, change, others, watch_from};
 
@@ -200,6 +202,76 @@ fn a_resumed_node_processes_the_stream_requests_that_it_missed() {
     lab.run_for(5 * SECOND_US);
     assert_eq!(client.changes(&mut lab), ["k=1@2"]);
     assert_eq!(before.changes(&mut lab), ["k=1@2"]);
+}
+
+fn pause_client(lab: &mut Lab, client: &Client, is_paused: bool) {
+    lab.act(Action::Program {
+        program: client.stream,
+        input: ProgramAction::pause(is_paused),
+    });
+}
+
+/// The first property that a run has violated.
+fn violated(lab: &mut Lab) -> Option<Promise> {
+    lab.console.poll(&mut lab.run);
+    let violation = lab.console.observer().first_violation();
+    violation.map(|(promise, _)| promise)
+}
+
+/// Up to behaviour 13, the client took the old connection's confirmation for a new one, and then confused its watchers.
+#[test]
+fn watchers_receive_each_change_once_after_their_client_has_slept_through_a_crash() {
+    for (behaviour, changes, promise) in [
+        (Behaviour::PRESENT, &["b=1@2"][..], None),
+        (
+            Behaviour(13),
+            &["b=1@2", "b=1@2"],
+            Some(Promise::ReliableWatch),
+        ),
+    ] {
+        let setup = Setup {
+            nodes: 3,
+            behaviour,
+            ..Setup::default()
+        };
+        let mut lab = Lab::with_setup(setup, 7);
+        lab.run_for(5 * SECOND_US);
+        let leader = lab.leader();
+        let node = others(leader)[0];
+        lab.act(Action::Pause { node });
+        let mut client = Client::open(&mut lab, node, watch("a"));
+        pause_client(&mut lab, &client, true);
+        lab.act(Action::Resume { node });
+        lab.crash(node);
+        pause_client(&mut lab, &client, false);
+        client.send(&mut lab, WatchRequestUnion::Create(watch_from("b", 0)));
+        lab.restart(node);
+        lab.run_for(5 * SECOND_US);
+        apply_everywhere(&mut lab, leader, put("b", "1"));
+        lab.crash(node);
+        lab.restart(node);
+        lab.run_for(5 * SECOND_US);
+        assert_eq!(client.changes(&mut lab), changes);
+        assert_eq!(violated(&mut lab), promise);
+    }
+}
+
+#[test]
+fn a_watcher_that_is_requested_during_a_pause_is_judged_by_its_own_key() {
+    let mut lab = Lab::with_leader(3, 7);
+    let leader = lab.leader();
+    let node = others(leader)[0];
+    let mut client = Client::open(&mut lab, node, watch("a"));
+    lab.act(Action::Pause { node });
+    pause_client(&mut lab, &client, true);
+    client.send(&mut lab, WatchRequestUnion::Create(watch_from("b", 0)));
+    pause_client(&mut lab, &client, false);
+    client.send(&mut lab, WatchRequestUnion::Create(watch_from("c", 0)));
+    lab.act(Action::Resume { node });
+    apply_everywhere(&mut lab, leader, put("b", "1"));
+    apply_everywhere(&mut lab, leader, put("c", "2"));
+    assert_eq!(client.changes(&mut lab), ["b=1@2", "c=2@3"]);
+    assert_eq!(violated(&mut lab), None);
 }
 
 #[test]

@@ -135,6 +135,7 @@ pub(super) fn interrupt_stream(
     let now = environment.now;
     if let Some(broken) = environment.clients.streams.get_mut(&id) {
         broken.connection.fail(&error);
+        broken.discard_unread(environment.behaviour);
         broken.on_disconnect(now, broke, is_node_reachable);
     }
     schedule_stream_timer(environment, id);

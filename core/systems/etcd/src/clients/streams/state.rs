@@ -7,7 +7,7 @@ use crate::clients::pending_requests::{
     Caller, FIRST_CONNECT_PAUSE_US, RETRY_PAUSE_US, next_connect_pause,
 };
 use glassraft_base::etcd_api::{Code, Error, StreamRequest, StreamResponse};
-use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_base::{Behaviour, Change, Micros, NodeId, RequestId};
 use glassraft_world::{CallKind, EventId};
 
 use super::lease_keepalive::CHECK_INTERVAL_US;
@@ -209,12 +209,6 @@ impl ClientStream {
         self.cause = cause;
         self.is_connected = false;
         self.leader_check_at = None;
-        if let Some(unread) = &mut self.backlog
-            && self.caller.endpoints.dial().is_some()
-        {
-            // A paused client would take these for responses on its next connection, which sends the changes again anyway.
-            unread.clear();
-        }
         self.reconnect_pause_us = FIRST_CONNECT_PAUSE_US;
         match &mut self.state {
             StreamState::Watch(watchers) => watchers.on_disconnect(),
@@ -227,6 +221,16 @@ impl ClientStream {
             self.reconnect_at = Some(now.saturating_add(CHECK_INTERVAL_US));
         } else {
             self.schedule_reconnect(now);
+        }
+    }
+
+    /// Discards what a paused client has not read when its connection breaks. It would take that for responses on its next
+    /// connection, which sends the changes again anyway.
+    pub(crate) fn discard_unread(&mut self, behaviour: Behaviour) {
+        let is_discarded = self.caller.endpoints.dial().is_some()
+            || self.kind() == CallKind::Watch && behaviour.has(Change::NoStaleWatchResponses);
+        if is_discarded && let Some(unread) = &mut self.backlog {
+            unread.clear();
         }
     }
 

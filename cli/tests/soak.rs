@@ -1,6 +1,6 @@
 //! `glassraft soak` as a child process.
 
-use crate::process::{output, text};
+use crate::process::{glassraft, output, text};
 
 #[test]
 fn random_runs_keep_all_promises() {
@@ -20,6 +20,28 @@ fn random_runs_keep_all_promises() {
     assert!(number("judged operations") > 8);
     assert!(number("recoveries") >= 8);
     assert_eq!(number("broken promises"), 0);
+}
+
+/// In both runs, the cluster is quiet at some moment between the last necessary action and the violation.
+#[test]
+fn a_saved_file_and_its_link_show_the_violation_in_a_plain_replay() {
+    let folder = tempfile::tempdir().unwrap();
+    for seeds in ["10..11", "11..12"] {
+        let rule = "drop-watch-event";
+        let soak = glassraft(&["soak", "--seeds", seeds, "--break", rule, "--format=json"])
+            .current_dir(&folder)
+            .output()
+            .unwrap();
+        let summary: serde_json::Value = serde_json::from_slice(&soak.stdout).unwrap();
+        let finding = &summary["findings"][0];
+        for source in ["file", "link"] {
+            let replay = glassraft(&["run", finding[source].as_str().unwrap()])
+                .current_dir(&folder)
+                .output()
+                .unwrap();
+            assert_eq!(replay.status.code(), Some(1), "the {source} of {seeds}");
+        }
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Once the faults stop, a majority makes progress, also in the middle of a membership change.
 
 use glassraft_base::Behaviour;
+use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, check_recovery, soak};
 use glassraft_tests::{Lab, n, printed};
 use glassraft_world::{Setup, SystemKind};
@@ -111,8 +112,11 @@ fn the_check_finds_a_joining_node_that_does_not_vote() {
             check_recovery(played(behaviour, seed, &lines).run.recording()).standstill
         })
     };
+    let stuck = standstill(BEFORE).expect("the majority is stuck");
+    let replayed = Run::replay(&stuck.recording).expect("the recording is valid");
+    assert!(replayed.now() >= stuck.time + 600_000_000);
     assert_eq!(
-        standstill(BEFORE).expect("the majority is stuck").evidence,
+        stuck.evidence,
         "a connected majority (n1, n3, n4) elected no leader in the 600 s after the faults had stopped"
     );
     assert_eq!(

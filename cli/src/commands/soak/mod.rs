@@ -18,7 +18,8 @@ use clap::ArgMatches;
 use glassraft_raft::RuleChanges;
 use glassraft_run::Recording;
 use glassraft_run::soak::{
-    RecoveryReport, SoakOptions, SoakReport, Standstill, check_recovery, shrink, soak_with_changes,
+    RecoveryReport, SoakOptions, SoakReport, Standstill, check_recovery, extend_to_violation,
+    shrink, soak_with_changes,
 };
 use glassraft_share::{Position, Scenario, link, scenario};
 use serde::Serialize;
@@ -179,7 +180,7 @@ fn find(seed: u64, report: &SoakReport) -> Option<Finding> {
     };
     Some(Finding {
         actions_before: report.recording.actions.len(),
-        ..Finding::new(title, text, recording, shown)
+        ..Finding::new(title, text, extend_to_violation(&recording, &broken), shown)
     })
 }
 

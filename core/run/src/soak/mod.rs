@@ -2,7 +2,7 @@
 //!
 //! [`soak`] starts a random cluster with clients, and disturbs it until it has enough events or a
 //! promise is broken. A soak is a function of its seed and its [`SoakOptions`]. [`shrink()`] then removes
-//! all actions that are not needed to break the promise.
+//! all actions that are not needed to break the promise, and [`extend_to_violation`] makes sure that a replay gets that far.
 //!
 //! # What a run consists of
 //! - **A cluster** of one to seven voters, with random latencies and options, and clients that read and write.
@@ -25,6 +25,7 @@
 mod absence;
 mod actions;
 mod electability;
+mod ending;
 mod endpoints;
 mod failover;
 mod fault_plan;
@@ -54,6 +55,7 @@ use glassraft_world::{
 
 use absence::Absence;
 use actions::random_actions;
+pub use ending::extend_to_violation;
 use endpoints::random_client;
 pub use fault_plan::{AWAIT_END, FINISH, FaultClass, FaultPlan, PlanOptions, PlannedFault};
 use faults::strike;

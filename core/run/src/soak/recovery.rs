@@ -17,6 +17,7 @@ use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
 use glassraft_world::{Action, EventId, EventKind, NodeEvent, SystemKind, Workload};
 
 use super::electability::{has_electable_node, is_quorum};
+use super::ending::end_now;
 use super::failover::stranded_client;
 use super::repairs::{
     release_messages, repair_clocks, repair_disks, repair_links, repair_options, resume_nodes,
@@ -56,7 +57,7 @@ pub struct RecoveryReport {
 /// A connected majority that made no progress.
 #[derive(Clone, Debug)]
 pub struct Standstill {
-    /// The run, including the actions that end its faults and the writes that failed.
+    /// The run, including the actions that end its faults and the writes that failed. It lasts until the check has given up.
     pub recording: Recording,
     /// The number of events when the faults had stopped.
     pub events: u64,
@@ -230,9 +231,9 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
     restart(run, connected);
     let events = run.trace().len();
     let time = run.now();
-    let stuck = |ended: &Run, evidence| {
+    let stuck = |ended: &mut Run, evidence| {
         Outcome::Stuck(Box::new(Standstill {
-            recording: ended.recording().clone(),
+            recording: end_now(ended),
             events,
             time,
             evidence,

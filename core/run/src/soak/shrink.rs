@@ -9,7 +9,7 @@ use glassraft_world::promises::Promise;
 use super::{BrokenPromise, first_broken};
 
 /// How long a run may take after its last action to break the promise.
-const WAIT_US: Micros = 10_000_000;
+pub(super) const WAIT_US: Micros = 10_000_000;
 
 /// How often the promise is checked while a shortened run is tried.
 const CHECK_INTERVAL_US: Micros = 100_000;

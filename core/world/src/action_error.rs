@@ -58,7 +58,7 @@ pub enum ActionError {
     TooManyRequests(usize),
     /// No open request has this number.
     NoSuchRequest(RequestId),
-    /// The limit of messages in flight is reached.
+    /// A link has reached its limit of messages in flight.
     TooManyMessages(usize),
     /// No client program with this number runs.
     NoSuchProgram(RequestId),

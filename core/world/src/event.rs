@@ -236,8 +236,8 @@ pub enum LossReason {
     /// The receiver was down when the message arrived, or crashed before its paused process
     /// handled the message.
     ReceiverDown,
-    /// The limit of messages in flight, or of bytes that wait for the link's bandwidth, was
-    /// reached.
+    /// The link had reached its limit of messages in flight, or of bytes that wait for its
+    /// bandwidth.
     NetworkFull,
     /// The link was cut.
     Cut,

@@ -256,6 +256,8 @@ impl<S: System> World<S> {
     /// Adds the program of the next node.
     pub fn add_member(&mut self, member: S::Node) {
         self.members.push(member);
+        let capacity = &mut self.environment.network.capacity;
+        capacity.divide_among(self.members.len());
         invariant!(self.members.len() <= self.environment.nodes.len());
     }
 

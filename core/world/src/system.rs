@@ -51,7 +51,7 @@ pub trait Parts: Sized + 'static {
     /// What a client does at a later time.
     type Timer: Copy + Debug;
 
-    /// Whether the nodes talk over TCP connections, so that no link loses a message for good.
+    /// Whether the nodes talk over TCP connections, so that only a full link loses a message for good.
     const KEEPS_CONNECTIONS: bool = false;
 
     /// Whether a user can give disks and links a duration of 0, as exercises do.
@@ -86,6 +86,12 @@ pub trait Message: Clone + Default + Debug {
     /// reaches the receiver's program.
     fn is_delivered_once(&self) -> bool {
         false
+    }
+
+    /// The message which tells the receiver that this message's connection is closed, because a full link has dropped a part
+    /// of it. `None` if the receiver can do without any of that connection's messages.
+    fn closing(&self) -> Option<Self> {
+        None
     }
 
     /// What the machine of a program that does not run answers.

@@ -2,6 +2,7 @@
 
 mod comparison;
 mod consul;
+mod full_links;
 mod ids;
 mod maelstrom;
 mod redis;

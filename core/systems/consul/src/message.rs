@@ -17,7 +17,7 @@ pub(crate) struct Message(pub(super) Body);
 
 #[derive(Clone, Debug, Default)]
 pub(super) enum Body {
-    /// The connections to the sender are closed: its server has stopped.
+    /// The connections to the sender are closed: its server has stopped, or their link was full.
     #[default]
     Closed,
     /// A message of the Raft library. One with a snapshot carries the state.
@@ -145,6 +145,10 @@ impl glassraft_world::Message for Message {
             Body::Gossip(_) => 50,
             _ => 200,
         }
+    }
+
+    fn closing(&self) -> Option<Self> {
+        Some(Self(Body::Closed))
     }
 
     /// Gossip goes over UDP, which refuses nothing.

@@ -146,7 +146,7 @@ pub(crate) fn check(world: &World<PaperRaft>, node: NodeId, order: &Order) -> Ch
         Order::Hand { from, request } => {
             check_peer(world, node, *from)?;
             check_request(active(world, node)?, request)?;
-            world.check_room_for_message()
+            world.check_room_for_message(*from, node)
         }
         Order::Stand { term, asks } => {
             check_candidate(world, node)?;

@@ -226,6 +226,16 @@ impl glassraft_world::Message for Message {
         }
     }
 
+    /// All programs of two nodes share one connection here, but only the servers' replication is a stream. Sentinels keep
+    /// repeating what they ask and announce.
+    fn closing(&self) -> Option<Self> {
+        Some(Self {
+            from: Process::Server,
+            to: Process::Server,
+            body: Body::Closed,
+        })
+    }
+
     fn refusal(&self) -> Option<Self> {
         let is_closed = matches!(self.body, Body::Closed);
         (!is_closed).then_some(Self {

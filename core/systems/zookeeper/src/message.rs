@@ -278,6 +278,14 @@ impl glassraft_world::Message for Message {
         self.connection
     }
 
+    /// A server repeats its vote until an election has ended, so a lost one leaves no gap.
+    fn closing(&self) -> Option<Self> {
+        (self.connection != ELECTION).then_some(Self {
+            connection: self.connection,
+            body: Body::Closed,
+        })
+    }
+
     fn refusal(&self) -> Option<Self> {
         let is_closed = matches!(self.body, Body::Closed);
         (!is_closed).then_some(Self {

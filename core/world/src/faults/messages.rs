@@ -1,7 +1,7 @@
 //! Faults of single messages in flight.
 
 use crate::action_error::{ensure, ensure_valid};
-use crate::network::{MAX_MESSAGES, Transmission};
+use crate::network::Transmission;
 use crate::setup::MAX_DURATION_US;
 use crate::simulation::{System, World};
 use crate::{ActionError, EventId, EventKind, LossReason, Message as _, MessageFault, Slot};
@@ -33,21 +33,22 @@ impl<S: System> World<S> {
             }
             MessageFault::Duplicate => {
                 ensure(!is_held, ActionError::MessageHeld(sent))?;
-                self.check_room_for_message()
+                self.check_room_for_message(message.packet.from, message.packet.to)
             }
         }
     }
 
-    /// Checks whether the network can take a message that the user makes.
+    /// Checks whether the link from one node to another can take a message that the user makes.
     ///
     /// # Errors
-    /// The limit of messages in flight is reached.
-    pub fn check_room_for_message(&self) -> Result<(), ActionError> {
-        let is_full = self.environment.network.is_full();
-        ensure(!is_full, ActionError::TooManyMessages(MAX_MESSAGES))
+    /// The link is full.
+    pub fn check_room_for_message(&self, from: NodeId, to: NodeId) -> Result<(), ActionError> {
+        let network = &self.environment.network;
+        let error = ActionError::TooManyMessages(network.capacity.limit());
+        ensure(!network.is_full(from, to), error)
     }
 
-    /// Delivers a hand-made message now, even over a cut link. The network must have room for it.
+    /// Delivers a hand-made message now, even over a cut link. The link must have room for it.
     pub fn hand_over(&mut self, from: NodeId, to: NodeId, message: &mut S::Message) {
         let environment = &mut self.environment;
         let slot = environment.network.next_slot();

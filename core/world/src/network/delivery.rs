@@ -123,7 +123,7 @@ impl<S: Parts> Environment<S> {
         arrives_at: Micros,
         message: &mut S::Message,
     ) {
-        if self.network.is_full() {
+        if self.network.is_full(packet.from, packet.to) {
             self.send_message(packet, &Transmission::undisturbed(arrives_at), message);
             return;
         }
@@ -205,10 +205,13 @@ impl<S: Parts> Environment<S> {
         let lost = match transmission.outcome {
             TransmissionOutcome::LostAtSend(reason) => Some(reason),
             TransmissionOutcome::Arrives | TransmissionOutcome::LostAt(_) => {
-                let is_full = self.network.is_full();
+                let is_full = self.network.is_full(packet.from, packet.to);
                 is_full.then_some(LossReason::NetworkFull)
             }
         };
+        if lost == Some(LossReason::NetworkFull) {
+            self.break_connection(packet, message);
+        }
         if let Some(reason) = lost {
             self.emit_about(
                 packet,

@@ -6,10 +6,9 @@ use crate::queue::ScheduledEvent;
 use crate::{Connection, EventId, Message, Packet, Setup, Slot};
 use glassraft_base::{Micros, NodeId};
 
+use super::broken_connections::BrokenConnections;
+use super::capacity::Capacity;
 use super::{Links, Transmission, TransmissionOutcome};
-
-/// The limit of messages in flight in the whole network; further ones are lost.
-pub(crate) const MAX_MESSAGES: usize = 100_000;
 
 /// The limit of boxes kept for reuse.
 const MAX_SPARE_BOXES: usize = 1_024;
@@ -127,6 +126,8 @@ pub(crate) struct Stalled {
 #[derive(Clone, Debug)]
 pub struct Network<M> {
     pub links: Links,
+    pub(crate) capacity: Capacity,
+    pub(crate) broken: BrokenConnections,
     /// The messages that wait for another attempt.
     pub(crate) stalled: BTreeMap<Connection, Stalled>,
     slots: Vec<MessageSlot<M>>,
@@ -140,6 +141,8 @@ impl<M: Message> Network<M> {
     pub(crate) fn new(setup: &Setup, seed: u64) -> Self {
         Self {
             links: Links::new(setup, seed),
+            capacity: Capacity::new(setup),
+            broken: BrokenConnections::default(),
             stalled: BTreeMap::new(),
             slots: Vec::new(),
             free_slots: Vec::new(),
@@ -153,13 +156,15 @@ impl<M: Message> Network<M> {
         free.unwrap_or_else(|| u32::try_from(self.slots.len()).unwrap_or(u32::MAX))
     }
 
-    /// Whether [`MAX_MESSAGES`] messages are in flight.
-    pub(crate) fn is_full(&self) -> bool {
-        self.next_slot() as usize >= MAX_MESSAGES
+    /// Whether the link from one node to another can take no further message.
+    #[inline]
+    pub(crate) fn is_full(&self, from: NodeId, to: NodeId) -> bool {
+        self.capacity.room(from, to) == 0
     }
 
     /// Moves a message out of `message` into the next slot.
     pub(crate) fn insert(&mut self, in_flight: InFlight, message: &mut M) {
+        self.capacity.add(&in_flight.packet);
         let mut boxed = self.spare_boxes.pop().unwrap_or_default();
         std::mem::swap(&mut *boxed, message);
         match self.free_slots.pop() {
@@ -312,6 +317,7 @@ impl<M: Message> Network<M> {
     pub(crate) fn remove(&mut self, slot: Slot) -> Option<(&InFlight, Box<M>)> {
         let entry = self.slots.get_mut(slot as usize)?;
         let message = entry.message.take()?;
+        self.capacity.remove(&entry.in_flight.packet);
         self.free_slots.push(slot);
         Some((&entry.in_flight, message))
     }

@@ -20,6 +20,9 @@ use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId};
 
 const NODES: usize = MAX_PROGRAM_NODES as usize;
 
+/// The number of possible links.
+pub(super) const LINKS: usize = NODES * NODES;
+
 /// The limit of bytes that wait for the bandwidth of a link. A single message may be larger,
 /// as snapshots are.
 const MAX_QUEUED_BYTES: u64 = 16 << 20;
@@ -165,12 +168,12 @@ impl Links {
         link.is_undisturbed = link.has_no_faults();
         let senders = NodeId::first(setup.system_kind().max_nodes());
         Self {
-            links: vec![link; NODES * NODES],
+            links: vec![link; LINKS],
             randomness: senders
                 .map(|node| SenderRandomness::new(seed, node))
                 .collect(),
             cuts: [0; NODES],
-            healed_at: vec![0; NODES * NODES],
+            healed_at: vec![0; LINKS],
         }
     }
 
@@ -308,7 +311,8 @@ impl Links {
     }
 }
 
-/// The index of a link in the lists of [`Links`].
-fn index(from: NodeId, to: NodeId) -> usize {
+/// The index of a link in a list of all [`LINKS`].
+#[inline]
+pub(super) fn index(from: NodeId, to: NodeId) -> usize {
     from.index() * NODES + to.index()
 }

@@ -193,7 +193,12 @@ impl<S: Parts> NodeHost<'_, S> {
         if let Some(measured) = &mut environment.measurements {
             *measured.sent_bytes.entry((self.node, to)).or_default() += message.size();
         }
-        if environment.is_stalled((self.node, to, message.connection())) {
+        let connection = (self.node, to, message.connection());
+        if S::KEEPS_CONNECTIONS && environment.network.broken.contains(connection) {
+            environment.send_over_broken_connection(packet, message);
+            return;
+        }
+        if environment.is_stalled(connection) {
             environment.send_over_connection(packet, message);
             return;
         }

@@ -13,6 +13,7 @@ use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
 
 use super::entries::{Entries, EntryId};
+use super::failed_endpoints::FailedEndpoints;
 use super::shell::signal::Signal;
 use super::shell::variables::Variables;
 
@@ -59,6 +60,7 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) files: &'a mut Files,
     /// The client program that takes lines without a known command, by node.
     pub(crate) sessions: &'a mut BTreeMap<NodeId, RequestId>,
+    pub(crate) failed_endpoints: &'a mut FailedEndpoints,
     pub(crate) variables: &'a mut Variables,
     /// The number of commands such as `etcdctl lock` inside which this one runs.
     pub(crate) depth: u32,
@@ -92,6 +94,7 @@ impl CommandContext<'_> {
             entries: self.entries,
             files: self.files,
             sessions: self.sessions,
+            failed_endpoints: self.failed_endpoints,
             variables: self.variables,
             depth: self.depth,
             start_nested: self.start_nested,

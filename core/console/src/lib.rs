@@ -21,6 +21,7 @@ mod complete;
 mod context;
 mod entries;
 mod etcdctl;
+mod failed_endpoints;
 mod lab;
 mod logs;
 mod machines;

@@ -18,6 +18,7 @@ use glassraft_run::check::{MissedEvents, RunObserver};
 
 use super::context::{CommandContext, Process, Request, Started};
 use super::entries::{ConsoleEntry, Entries, EntryId, MAX_ENTRIES, OutputLimits};
+use super::failed_endpoints::FailedEndpoints;
 use super::shell::error::ShellError;
 use super::shell::grammar::Line;
 use super::shell::list;
@@ -69,6 +70,7 @@ struct SharedState {
     entries: Entries,
     files: Files,
     sessions: BTreeMap<NodeId, RequestId>,
+    failed_endpoints: FailedEndpoints,
     variables: Variables,
     observer: RunObserver,
     /// Whether the user can type standard input for a running command.
@@ -392,6 +394,7 @@ impl Console {
     pub fn abort_all(&mut self) {
         self.state.observer = RunObserver::new();
         self.state.sessions.clear();
+        self.state.failed_endpoints = FailedEndpoints::default();
         self.state.variables = Variables::default();
         self.waiting.clear();
         for command in self.running.drain(..) {
@@ -612,6 +615,7 @@ impl SharedState {
             entries: &self.entries,
             files: &mut self.files,
             sessions: &mut self.sessions,
+            failed_endpoints: &mut self.failed_endpoints,
             variables: &mut self.variables,
             depth: 0,
             start_nested,

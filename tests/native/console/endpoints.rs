@@ -239,6 +239,65 @@ fn a_recording_replays_the_moves_and_an_older_run_has_none() {
     }
 }
 
+#[test]
+fn a_repeated_command_gets_past_an_endpoint_that_is_cut_off() {
+    for (command, answer) in [
+        ("$ALL put a 1", "OK"),
+        ("$ALL get shelf", "dune"),
+        ("timeout 1 $ALL put a 1", "OK"),
+        ("$ALL lease grant 60", "granted"),
+        ("$ALL lease keep-alive --once $LEASE", "keepalived"),
+    ] {
+        let mut terminal = Terminal::new(3);
+        terminal.run(
+            "$ALL put shelf dune
+            LEASE=$($ALL lease grant 600 | grep -oE '[0-9a-f]{12,}')
+            partition n1 | rest; sleep 5",
+        );
+        let printed = terminal.run(&format!("retry 60 {command}"));
+        assert!(printed.contains(answer), "{command}");
+        assert!(printed.ends_with("[exit 0]\n"), "{command}");
+    }
+}
+
+/// A login is a write, and `etcdctl` reports its failure with the status for a bad connection.
+#[test]
+fn a_repeated_command_logs_in_at_the_next_endpoint() {
+    let mut terminal = Terminal::new(3);
+    terminal.run(ENABLE_AUTH);
+    let printed = terminal.run("partition n1 | rest; retry 60 $ALL put a 1");
+    assert_eq!(printed, "OK\n[exit 0]\n");
+}
+
+#[test]
+fn a_repeated_command_tries_every_endpoint_and_an_older_run_only_the_first() {
+    for (behaviour, succeeds) in [(Behaviour::PRESENT, true), (Behaviour(13), false)] {
+        let mut terminal = Terminal::with_behaviour(behaviour, 3);
+        terminal.run("partition n1 | n2 | n3; sleep 5");
+        for _ in 0..4 {
+            assert!(!terminal.run("$ALL put a 1").contains("OK"));
+        }
+        terminal.run("partition n2 | rest; sleep 5");
+        let printed = terminal.run("retry 60 etcdctl --endpoints n2,n1 put a 1");
+        assert_eq!(printed.contains("OK"), succeeds);
+    }
+}
+
+#[test]
+fn only_an_unavailable_endpoint_among_several_changes_the_first_choice() {
+    let mut terminal = Terminal::new(3);
+    terminal.run(
+        "$ALL lease revoke 7
+        partition n1 | rest; sleep 5
+        etcdctl --endpoints n1 put a 1
+        $ALL endpoint health",
+    );
+    assert!(!terminal.run("$ALL put a 1").contains("OK"));
+    for _ in 0..3 {
+        assert!(terminal.run("$ALL put a 1").contains("OK"));
+    }
+}
+
 /// Each login is an entry of the log.
 #[test]
 fn commands_for_every_endpoint_log_in_at_each() {

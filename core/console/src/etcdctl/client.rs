@@ -7,10 +7,12 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use crate::context::{CommandContext, Process};
+use crate::failed_endpoints::FailedEndpoints;
 use crate::lab::unhealthy_reason;
 use crate::machines::{note, presented};
 use glassraft_base::etcd_api::{
-    AuthenticateRequest, Error, Request, RequestResult, Response, StreamRequest, StreamResponse,
+    AuthenticateRequest, Code, Error, Request, RequestResult, Response, StreamRequest,
+    StreamResponse,
 };
 use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
 use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId, invariant};
@@ -93,6 +95,10 @@ pub(crate) struct ClientState {
     pub(crate) pending: VecDeque<ClientEvent>,
     requests: Vec<OpenRequest>,
     sent_requests: usize,
+    /// The node at which the latest call began that any endpoint may answer.
+    chosen_node: Option<NodeId>,
+    /// Whether such a call has failed in a way that another endpoint might have avoided.
+    was_unavailable: bool,
     /// The streams by their numbers; `None` once closed.
     streams: Vec<Option<RequestId>>,
     stream_events: VecDeque<ClientEvent>,
@@ -115,6 +121,8 @@ impl ClientState {
             pending: VecDeque::from([ClientEvent::Started]),
             requests: Vec::new(),
             sent_requests: 0,
+            chosen_node: None,
+            was_unavailable: false,
             streams: Vec::new(),
             stream_events: VecDeque::new(),
             monitor: None,
@@ -131,6 +139,14 @@ impl ClientState {
 
     /// The next event for the program. `None` if it has to wait.
     pub(crate) fn next_event(&mut self, context: &mut CommandContext<'_>) -> Option<ClientEvent> {
+        let event = self.poll(context)?;
+        if let ClientEvent::StreamClosed(_, Some(error)) = &event {
+            self.was_unavailable |= is_unavailable(error);
+        }
+        Some(event)
+    }
+
+    fn poll(&mut self, context: &mut CommandContext<'_>) -> Option<ClientEvent> {
         let pending = self.pending.pop_front();
         pending
             .or_else(|| self.poll_command(context))
@@ -170,6 +186,11 @@ impl ClientState {
             } else {
                 None
             };
+        }
+        if let Err(error) = &*result
+            && open.route == Route::Balanced
+        {
+            self.was_unavailable |= is_unavailable(error);
         }
         Some(match &*result {
             Err(error) if open.route == Route::AfterLogin => {
@@ -313,8 +334,21 @@ impl ClientState {
         }
     }
 
+    /// Tells later commands if the chosen endpoint has failed this one, or has not answered before the command was ended.
+    fn record_failure(&self, failed: &mut FailedEndpoints) {
+        let mut requests = self.requests.iter();
+        let is_unanswered = requests.any(|open| open.route == Route::Balanced);
+        if let Some(node) = self.chosen_node
+            && self.options.nodes().len() > 1
+            && (self.was_unavailable || is_unanswered)
+        {
+            failed.record(node);
+        }
+    }
+
     /// Cancels the pending requests, and closes the streams and the nested command.
     pub(crate) fn close(&mut self, context: &mut CommandContext<'_>) {
+        self.record_failure(context.failed_endpoints);
         let behaviour = context.run.recording().setup.behaviour;
         if behaviour.has(Change::CancelledRequests) {
             for open in self.requests.drain(..) {
@@ -457,7 +491,8 @@ impl Client<'_> {
 
     /// Sends a request to any endpoint that is ready.
     pub(crate) fn send(&mut self, request: Request) -> ControlFlow<i32> {
-        self.send_by(Route::Balanced, self.connected_node(), request)?;
+        let node = self.choose_node();
+        self.send_by(Route::Balanced, node, request)?;
         Continue(())
     }
 
@@ -521,7 +556,7 @@ impl Client<'_> {
 
     /// Opens a stream at any endpoint that is ready. Returns its number.
     pub(crate) fn open_stream(&mut self, request: StreamRequest) -> ControlFlow<i32, usize> {
-        let node = self.connected_node();
+        let node = self.choose_node();
         let stream = self.start_call(Action::OpenStream { node, request }, Route::Balanced)?;
         self.state.streams.push(stream);
         Continue(self.state.streams.len() - 1)
@@ -532,7 +567,7 @@ impl Client<'_> {
         &mut self,
         request: StreamRequest,
     ) -> ControlFlow<i32, usize> {
-        let node = self.connected_node();
+        let node = self.choose_node();
         let stream = self.state.streams.len();
         if self
             .context
@@ -574,6 +609,13 @@ impl Client<'_> {
         }
     }
 
+    /// Chooses the node for a call that any endpoint may answer.
+    fn choose_node(&mut self) -> NodeId {
+        let node = self.connected_node();
+        self.state.chosen_node = Some(node);
+        node
+    }
+
     /// The node at which the client begins its next call: that of its open stream, or else its first endpoint that is up. The world
     /// goes on to the other endpoints if this one cannot serve the call.
     pub(crate) fn connected_node(&self) -> NodeId {
@@ -595,7 +637,7 @@ impl Client<'_> {
             Some(known) => known.role().is_some(),
             None => false,
         };
-        let mut nodes = self.endpoints().iter().map(|endpoint| endpoint.node);
+        let mut nodes = self.state.options.nodes().iter().copied();
         let up = nodes.clone().find(is_up);
         up.or_else(|| nodes.next()).unwrap_or(self.context.node)
     }
@@ -607,4 +649,9 @@ impl Client<'_> {
             Err(error) => self.fail(error, ERROR),
         }
     }
+}
+
+/// Whether an error says that the member could not serve the call, and not that the call itself was wrong.
+fn is_unavailable(error: &Error) -> bool {
+    matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded)
 }

@@ -52,6 +52,7 @@ use stdin::Stdin;
 
 pub(crate) use commands::Tool;
 pub(crate) use complete::candidates;
+pub(crate) use exit::BAD_CONNECTION;
 pub(crate) use go::strconv::parse_bool;
 pub(crate) use programs::named_members;
 
@@ -88,8 +89,11 @@ pub(crate) fn start(
         .is_some_and(|credentials| credentials.password.is_none());
     let printer = Printer::new(&command.flags)
         .map_err(|error| output_format_error(error, asks_password, &notes))?;
-    let options = ClientOptions::new(endpoints, printer, &command.flags);
+    let mut options = ClientOptions::new(endpoints, printer, &command.flags);
     let behaviour = context.run.setup().behaviour;
+    if behaviour.has(Change::NextEndpointAfterFailure) {
+        options.avoid(context.failed_endpoints);
+    }
     let program = match path {
         // These commands log in by themselves, after a warning or a prompt.
         "del" | "user add" | "user passwd" => program,

@@ -4,6 +4,8 @@ use glassraft_base::etcd_api::{AuthenticateRequest, client_url};
 use glassraft_base::{Micros, NodeId};
 use glassraft_world::Dial;
 
+use crate::failed_endpoints::FailedEndpoints;
+
 use super::flags::FlagSet;
 use super::print::Printer;
 
@@ -31,7 +33,7 @@ pub(crate) struct ClientOptions {
     /// The timeout of each request.
     pub(crate) timeout_us: Micros,
     pub(crate) printer: Printer,
-    /// The distinct nodes behind the endpoints, and how the client pings them.
+    /// The distinct nodes behind the endpoints, in the order in which the client tries them, and how the client pings them.
     dial: Dial,
 }
 
@@ -66,6 +68,16 @@ impl ClientOptions {
             printer: Printer::default(),
             dial: Dial::new(vec![node]),
         }
+    }
+
+    /// The distinct nodes behind the endpoints, in the order in which the client tries them.
+    pub(crate) fn nodes(&self) -> &[NodeId] {
+        &self.dial.endpoints
+    }
+
+    /// Lets the client try those nodes last at which earlier commands have failed.
+    pub(crate) fn avoid(&mut self, failed: &FailedEndpoints) {
+        failed.move_to_end(&mut self.dial.endpoints);
     }
 
     /// What the world has to know about the client of a call. `None` if the call's own node says it all.

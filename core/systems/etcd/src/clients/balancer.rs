@@ -2,7 +2,7 @@
 //!
 //! etcd's client connects to all of its endpoints, and uses those that are ready in turn (gRPC's `round_robin`). A member that is
 //! cut off from its peers is still ready, because its connection works. gRPC begins at a random endpoint, whereas a client here
-//! begins at the one that its call names, so that a lecturer knows which node to crash.
+//! begins at the one that its call names, so that a lecturer knows which node to crash. The console names another after a failure.
 
 use glassraft_base::{MAX_NODES, NodeId, RequestId};
 use glassraft_world::{CallKind, ClientMove, Environment, MoveReason, ScheduledEvent, World};

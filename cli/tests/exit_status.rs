@@ -96,15 +96,20 @@ fn a_run_with_an_undecided_property_has_not_passed() {
 
 /// In about one of 30 random runs of the paper's Raft, the search for a linearization reaches its limit.
 #[test]
-fn one_undecided_run_among_many_makes_soak_undecided() {
-    let ended = run(&folder(), "soak --system raft --seeds 20..45 --format json");
-    let summary: Value = serde_json::from_slice(&ended.stdout).expect("it is JSON");
-    let undecided = summary["undecided"].as_u64().expect("it is a number");
-    assert!(
-        (1..25).contains(&undecided),
-        "choose other seeds: {summary}"
-    );
-    assert_eq!(ended.status.code(), Some(3), "{summary}");
+fn one_undecided_run_among_many_counts_only_with_strict() {
+    let cases = [
+        ("20..45", 25, 0),
+        ("20..45 --strict", 25, 3),
+        ("SEED..SEED1", 1, 3),
+    ];
+    for (seeds, runs, status) in cases {
+        let line = format!("soak --system raft --format json --seeds {seeds}");
+        let ended = run(&folder(), &line);
+        let summary: Value = serde_json::from_slice(&ended.stdout).expect("it is JSON");
+        assert_eq!(summary["runs"], runs, "{line}");
+        assert_eq!(summary["undecided"], 1, "choose other seeds: {line}");
+        assert_eq!(ended.status.code(), Some(status), "{line}");
+    }
 }
 
 #[test]

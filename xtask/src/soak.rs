@@ -14,9 +14,6 @@ use std::process::{Child, Command, Stdio};
 const SEEDS: u64 = 300;
 const SAMPLED_SEEDS: u64 = 10;
 
-/// The exit status of `soak` if it found no violation, but a check reached its limit, as it may with any new seed.
-const UNDECIDED: i32 = 3;
-
 /// Both halves of the random runs, which stop when this is dropped.
 #[derive(Debug)]
 pub(crate) struct Soak(Vec<Half>);
@@ -45,9 +42,7 @@ impl Soak {
         for half in &mut self.0 {
             let status = half.process.wait()?;
             print!("{}", fs::read_to_string(&half.log)?);
-            if status.code() != Some(UNDECIDED) {
-                results.push(expect_success(status, &half.command));
-            }
+            results.push(expect_success(status, &half.command));
         }
         results.into_iter().collect()
     }

@@ -6,7 +6,7 @@ use super::declare::switch;
 
 const HELP: &str = "\
 Also exit with status 1 if `logs', `timing', `explore', `experiment' or `search' answers `no', or if any command of `exec' \
-fails. Other subcommands are not affected.";
+fails, and with status 3 if any run of `soak' is undecided. Other subcommands are not affected.";
 
 pub(crate) fn strict_option() -> Arg {
     switch("strict")

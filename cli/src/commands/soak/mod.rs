@@ -28,7 +28,7 @@ use serde_json::{Value, json};
 use options::Request;
 pub(crate) use options::command;
 
-use crate::arguments::{BaseUrl, wants_json};
+use crate::arguments::{BaseUrl, is_strict, wants_json};
 use crate::output::{self, Output};
 use crate::status::Status;
 use crate::{promises, save};
@@ -90,8 +90,11 @@ pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     } else {
         print(&summary)?;
     }
+    // Among thousands of random runs, a few always reach the limit of a check, and the others have passed all the same.
+    let has_decided_nothing = summary.undecided == summary.runs;
     let status = match summary.broken {
-        0 => Status::Undecided.when(summary.undecided > 0),
+        0 => Status::Undecided
+            .when(summary.undecided > 0 && (has_decided_nothing || is_strict(matches))),
         _ => Status::Failed,
     };
     Ok(status.into())

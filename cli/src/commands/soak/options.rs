@@ -52,9 +52,9 @@ Perform J runs in parallel. The default is the number of processors, or 4 with -
 most of their time waiting.";
 
 const NOTES: &str = "\
-The exit status is 1 if a property was violated or a program exited unexpectedly, otherwise 3 if a run is undecided or \
-there was nothing to check, and 0 if every run passed. It is 2 if the options are invalid, and 130 if you interrupted \
---program with Ctrl-C.";
+The exit status is 1 if a property was violated or a program exited unexpectedly, otherwise 3 if every run is undecided \
+or there was nothing to check, and 0 if not. With --strict or --program, one undecided run is enough for 3. The status \
+is 2 if the options are invalid, and 130 if you interrupted --program with Ctrl-C.";
 
 pub(crate) fn command() -> Command {
     let lines_limit = DEFAULT_LINES_LIMIT.as_secs();

@@ -48,7 +48,16 @@ impl Shown {
                     .is_some_and(|name| named_entry(name, is, was.commit + 1..=is.commit).is_some())
             })
         };
+        let names_old_term = any(&|was, is| {
+            self.text.starts_with(&format!("{} ", is.node))
+                && self
+                    .text
+                    .contains(&format!("an election for term {}", was.term))
+                && is.vote == Some(is.node)
+                && is.term > was.term
+        });
         has_won
+            || names_old_term
             || match self.phase.content {
                 Content::Timers { .. } => any(&|was, is| {
                     is.term > was.term && is.vote == Some(is.node) && has_quorum(now, is.node)
@@ -141,7 +150,27 @@ struct Watcher<'a> {
     findings: &'a mut Findings,
 }
 
-impl Watcher<'_> {
+impl<'a> Watcher<'a> {
+    fn new(system: SystemKind, nodes: u8, seed: u64, findings: &'a mut Findings) -> Self {
+        let store = at_rest(system, nodes, seed);
+        store.play_still(0.0);
+        Self {
+            store,
+            at: format!("{system:?}, seed {seed}"),
+            shown: None,
+            outcomes: Vec::new(),
+            had_outcome: false,
+            findings,
+        }
+    }
+
+    fn play(&mut self, frames: i32) {
+        for _ in 0..frames {
+            self.check_frame();
+            self.store.play_still(FRAME_MS);
+        }
+    }
+
     fn complain(&mut self, fault: &str) {
         let text = caption(&self.store);
         let found = format!(
@@ -224,22 +253,41 @@ impl Watcher<'_> {
 
 fn watch(system: SystemKind, seed: u64, findings: &mut Findings) {
     let mut random = Pcg64::seed_from_u64(seed);
-    let mut watcher = Watcher {
-        store: at_rest(system, [3, 4, 5, 5, 7][(seed / 2 % 5) as usize], seed),
-        at: format!("{system:?}, seed {seed}"),
-        shown: None,
-        outcomes: Vec::new(),
-        had_outcome: false,
-        findings,
-    };
-    watcher.store.play_still(0.0);
+    let nodes = [3, 4, 5, 5, 7][(seed / 2 % 5) as usize];
+    let mut watcher = Watcher::new(system, nodes, seed, findings);
     for _ in 0..ACTIONS_PER_RUN {
         watcher.act(&mut random);
-        for _ in 0..random.gen_range(1..150) {
-            watcher.check_frame();
-            watcher.store.play_still(FRAME_MS);
+        watcher.play(random.gen_range(1..150));
+    }
+}
+
+#[test]
+fn the_caption_follows_a_node_that_is_cut_off_from_term_to_term() {
+    let mut findings = Findings::default();
+    let mut has_stood_in_vain = false;
+    for seed in 0..6 {
+        let mut watcher = Watcher::new(SystemKind::Etcd, 5, seed, &mut findings);
+        let leader = watcher
+            .store
+            .view()
+            .frame
+            .leader()
+            .expect("the cluster is at rest")
+            .node;
+        watcher
+            .store
+            .type_still(leader, &format!("partition {leader} | rest"));
+        watcher.store.type_still(leader, "etcdctl put k v");
+        for _ in 0..200 {
+            watcher.play(1);
+            let view = watcher.store.view();
+            has_stood_in_vain |= view
+                .phase()
+                .is_some_and(|phase| phase.content == Content::StandsInVain(leader));
         }
     }
+    conclude("Phases of a node that is cut off", findings);
+    assert!(has_stood_in_vain);
 }
 
 #[test]

@@ -175,6 +175,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["phases/stands-in-vain(node)"],
+        holds: |moment, args| {
+            let own = moment.node(args.node(0));
+            own.role() == Some(Role::Candidate) && !can_win(&moment.after, own)
+        },
+    },
+    Claim {
         says: &["phases/series()"],
         holds: |moment, _| {
             let mut exchanges = moment.after.exchanges().iter().rev();

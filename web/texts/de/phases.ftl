@@ -55,5 +55,8 @@ collects-majority = { $candidate } sammelt Stimmen. Mit der eigenen braucht es e
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = Kein Kandidat hat gewonnen, also gehen die Wahlen in immer höheren Terms weiter.
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node } erreicht keine Mehrheit und beginnt daher immer neue Wahlen in immer höheren Terms.
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Jeder weitere Schreibzugriff beginnt, sobald der letzte gelungen ist, und verläuft ebenso.

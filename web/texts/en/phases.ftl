@@ -20,4 +20,5 @@ cut-off = The heartbeats no longer reach the majority, so the election timers on
 collects = { $candidate } collects votes.
 collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
 retries = No candidate has won, so the elections go on in ever higher terms.
+stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
 series = Each further write begins as soon as the last has succeeded, and takes the same course.

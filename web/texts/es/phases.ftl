@@ -55,5 +55,8 @@ collects-majority = { $candidate } reúne votos. Contando el suyo, necesita una 
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = Ningún candidato ha ganado, así que las elecciones siguen en mandatos cada vez más altos.
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node } no llega a una mayoría, así que sigue iniciando elecciones en mandatos cada vez más altos.
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Cada escritura siguiente empieza en cuanto la anterior tiene éxito, y sigue el mismo curso.

@@ -55,5 +55,8 @@ collects-majority = { $candidate } recueille des voix. Avec la sienne, il lui fa
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = Aucun candidat n’a gagné, les élections continuent donc pour des mandats toujours plus élevés.
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node } ne joint pas de majorité et lance donc des élections pour des mandats toujours plus élevés.
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Chaque écriture suivante commence dès que la précédente a réussi, et suit le même chemin.

@@ -52,5 +52,8 @@ collects-majority = { $candidate }が票を集めています。自分の票を�
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = どの候補者も勝てなかったので、任期を上げながら選挙が続きます。
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node }は過半数と通信できないので、任期を上げながら選挙を繰り返します。
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = 続く書き込みは、前の書き込みが成功するとすぐに始まり、同じ道をたどります。

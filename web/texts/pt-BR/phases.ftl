@@ -55,5 +55,8 @@ collects-majority = { $candidate } reúne votos. Contando o próprio, precisa da
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = Nenhum candidato venceu, então as eleições continuam em mandatos cada vez mais altos.
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node } não alcança uma maioria, então continua iniciando eleições em mandatos cada vez mais altos.
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Cada nova escrita começa assim que a anterior dá certo, e segue o mesmo caminho.

@@ -52,5 +52,8 @@ collects-majority = { $candidate } 正在收集选票。算上自己的一票，
 # retries = No candidate has won, so the elections go on in ever higher terms.
 retries = 没有候选者获胜，于是选举在越来越高的任期中继续。
 
+# stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
+stands-in-vain = { $node } 联系不到多数派，于是在越来越高的任期中不断发起选举。
+
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = 之后的每次写入都在上一次成功后立即开始，过程相同。

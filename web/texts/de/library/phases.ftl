@@ -37,5 +37,8 @@ cut-off = Die meisten hören nichts mehr von der Leitung, und ihre Geduld geht z
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = Niemand hat die Stelle bekommen, also folgt eine Bewerbung auf die andere.
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node } erreicht die meisten anderen nicht, also folgt eine Bewerbung auf die andere.
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = Jedes weitere Buch kommt, sobald das letzte gültig ist, und nimmt denselben Weg.

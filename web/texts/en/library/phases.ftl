@@ -13,4 +13,5 @@ refuse-for-log = { $voter } refuses { $candidate }, because its own cards are mo
 rival = { $node } also applies for tenure { $term }.
 cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 retries = Nobody has got the post, so the assistants apply for one tenure after another.
+stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
 series = Each further book comes as soon as the last is final, and takes the same course.

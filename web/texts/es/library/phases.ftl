@@ -37,5 +37,8 @@ cut-off = La mayoría ya no sabe nada de la dirección y se le acaba la pacienci
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = Nadie ha obtenido el puesto, así que las candidaturas se suceden.
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node } no llega a la mayoría de los demás, así que se presenta una y otra vez.
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = Cada libro siguiente llega en cuanto el anterior queda en firme, y sigue el mismo curso.

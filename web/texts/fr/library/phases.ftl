@@ -37,5 +37,8 @@ cut-off = La plupart des assistants n’ont plus de nouvelles de la direction et
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = Personne n’a obtenu le poste, les candidatures se succèdent donc.
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node } ne joint pas la plupart des autres et se porte donc candidat encore et encore.
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = Chaque livre suivant arrive dès que le précédent est définitif, et suit le même chemin.

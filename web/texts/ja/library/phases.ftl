@@ -37,5 +37,8 @@ cut-off = 大半の司書には館長の連絡が届かなくなり、待ちき�
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = 誰も館長になれなかったので、期を改めて立候補が続きます。
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node }は過半数と連絡が取れないので、期を改めて立候補を繰り返します。
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = 続く本は、前の本が確定するとすぐに届き、同じ道をたどります。

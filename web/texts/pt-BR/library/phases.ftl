@@ -37,5 +37,8 @@ cut-off = A maioria já não tem notícias da chefia e vai perdendo a paciência
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = Ninguém conseguiu o cargo, então as candidaturas se sucedem.
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node } não alcança a maioria dos outros, então se candidata uma vez após a outra.
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = Cada novo livro chega assim que o anterior vale em definitivo, e segue o mesmo caminho.

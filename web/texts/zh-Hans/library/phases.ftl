@@ -37,5 +37,8 @@ cut-off = 大多数助理再也收不到馆长的消息，耐心正在耗尽。
 # retries = Nobody has got the post, so the assistants apply for one tenure after another.
 retries = 没有人当选，于是助理们一届接一届地竞聘。
 
+# stands-in-vain = { $node } cannot reach most of the others, so it applies for one tenure after another.
+stands-in-vain = { $node } 联系不到大多数助理，于是一届接一届地竞聘。
+
 # series = Each further book comes as soon as the last is final, and takes the same course.
 series = 之后的每本书都在上一本生效后立即送来，过程相同。

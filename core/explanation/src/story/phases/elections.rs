@@ -65,7 +65,17 @@ impl Elections {
             StoryEvent::Stood(_) | StoryEvent::Polled if !has_quorum(frame, news.node) => {
                 let is_only_story =
                     with_quorum(frame).is_empty() || last_stage == Some(Stage::Rest);
-                if is_only_story { offer } else { None }
+                let outdates_caption = matches!(news.story_event, StoryEvent::Stood(_))
+                    && begun
+                        .back()
+                        .is_some_and(|last| tells_candidacy(trace, last, news.node));
+                if is_only_story {
+                    offer
+                } else if outdates_caption {
+                    Some(offer?.saying(Content::StandsInVain(news.node)))
+                } else {
+                    None
+                }
             }
             StoryEvent::Stood(_)
             | StoryEvent::Voted(_)
@@ -195,6 +205,14 @@ impl Elections {
                 Some(Refusal::LaterTerm { .. } | Refusal::MoreEntries(_))
             )
     }
+}
+
+/// Whether the caption of a phase says that this node starts an election.
+fn tells_candidacy(trace: &Trace, phase: &Phase, node: NodeId) -> bool {
+    let event = phase.event.and_then(|id| trace.get(id));
+    phase.stage == Stage::Candidate
+        && phase.content == Content::Stop
+        && event.is_some_and(|it| it.node() == node)
 }
 
 /// The other nodes that have voted for a candidate in a term.

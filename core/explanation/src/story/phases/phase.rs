@@ -80,6 +80,8 @@ pub enum Content {
     Split(Ballots),
     /// After an election has failed, further ones fail too.
     Retries,
+    /// A candidate that cannot reach a majority stands again, so the caption about its earlier term no longer holds.
+    StandsInVain(NodeId),
     /// The state of a cluster in which nothing is under way.
     Rest(Situation),
 }

@@ -52,6 +52,7 @@ pub fn caption(
         }
         Content::Split(ballots) => split_vote(voice, ballots),
         Content::Retries => phases::retries(voice).into(),
+        Content::StandsInVain(node) => phases::stands_in_vain(voice, *node),
 
         // The phases that only Redis, ZooKeeper and Consul have.
         Content::Patience(wait_us) => failure_detection(system, *wait_us),

@@ -222,8 +222,12 @@ impl Playback {
     fn pace(&self, source: &Source<'_>, speed: Speed, end: Option<Micros>) -> f64 {
         let flight_ms = speed.flight_ms().unwrap_or_default();
         let phase = self.told.phase.as_ref().map(|told| &told.phase);
-        let repeats =
-            phase.is_some_and(|own| matches!(own.content, Content::Series | Content::Retries));
+        let repeats = phase.is_some_and(|own| {
+            matches!(
+                own.content,
+                Content::Series | Content::Retries | Content::StandsInVain(_)
+            )
+        });
         let usual = self.usual_pace(
             source,
             if repeats {

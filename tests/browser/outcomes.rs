@@ -1,11 +1,12 @@
 //! The outcome of an action: in play, by one click, for a screen reader, and in Present.
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use glassraft_world::Setup;
 
 use crate::keyboard::press;
 use crate::moments::open_after;
 use crate::page::with_page;
+use crate::pause;
 
 #[test]
 fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Result<()> {
@@ -164,4 +165,28 @@ fn one_click_asks_the_same_question_of_another_system() -> Result<()> {
         page.click("skip-to-outcome")?;
         page.wait_for_outcome("is committed").map(drop)
     })
+}
+
+#[test]
+fn a_caption_that_replaces_another_keeps_the_space_between_its_sentences() -> Result<()> {
+    const CAPTION: &str = "document.querySelector('[data-testid=sentence]')";
+    for system in ["raft", "consul"] {
+        with_page(
+            "caption-spaces",
+            &format!("#system={system}&seed=5"),
+            |page| {
+                page.leader_after(0)?;
+                pause(page)?;
+                for key in "1>2>1>3>2>1>3>1>".chars() {
+                    press(page, &key.to_string())?;
+                    page.two_frames()?;
+                    let drawn = page.session().eval(&format!("{CAPTION}.innerText"))?;
+                    let written = page.session().eval(&format!("{CAPTION}.textContent"))?;
+                    ensure!(drawn == written, "{drawn} is not {written}");
+                }
+                Ok(())
+            },
+        )?;
+    }
+    Ok(())
 }

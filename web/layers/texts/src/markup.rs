@@ -61,34 +61,22 @@ pub(super) fn read(marked: &str) -> Phrase {
     let mut rest = marked;
     while let Some(place) = rest.find([START, '`', '*', '[']) {
         let (before, found) = rest.split_at(place);
-        push_text(&mut phrase, before);
+        phrase.push(before.into());
         rest = match piece(found) {
-            Some((Piece::Text(text), after)) => {
-                push_text(&mut phrase, &text);
-                after
-            }
             Some((piece, after)) => {
-                phrase.0.push(piece);
+                phrase.push(piece);
                 after
             }
             // The sign stands for itself.
             None => {
                 let (sign, after) = found.split_at(found.chars().next().map_or(0, char::len_utf8));
-                push_text(&mut phrase, sign);
+                phrase.push(sign.into());
                 after
             }
         };
     }
-    push_text(&mut phrase, rest);
+    phrase.push(rest.into());
     phrase
-}
-
-fn push_text(phrase: &mut Phrase, text: &str) {
-    match phrase.0.last_mut() {
-        _ if text.is_empty() => {}
-        Some(Piece::Text(last)) => last.push_str(text),
-        _ => phrase.0.push(Piece::from(text)),
-    }
 }
 
 /// The piece at the beginning of a text, and what follows.

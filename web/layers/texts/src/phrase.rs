@@ -43,8 +43,20 @@ impl Phrase {
     /// The phrase with another one after it.
     #[must_use]
     pub fn and(mut self, next: impl Into<Self>) -> Self {
-        self.0.extend(next.into().0);
+        for piece in next.into().0 {
+            self.push(piece);
+        }
         self
+    }
+
+    /// Adds a piece, and joins adjacent texts. If the space between two sentences were a text node of its own, Chromium could leave it
+    /// out of the layout when the text before it changes.
+    pub(crate) fn push(&mut self, piece: Piece) {
+        match (self.0.last_mut(), piece) {
+            (_, Piece::Text(text)) if text.is_empty() => {}
+            (Some(Piece::Text(last)), Piece::Text(text)) => last.push_str(&text),
+            (_, other) => self.0.push(other),
+        }
     }
 
     /// The plain text.

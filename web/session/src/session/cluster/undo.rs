@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::Request;
 use glassraft_explanation::stop::Stop;
-use glassraft_run::{BranchId, Branches, Replay, Run, RunPosition, SavedBranches};
+use glassraft_run::{BranchId, Branches, RecordedAction, Replay, Run, RunPosition, SavedBranches};
 use glassraft_share::Position;
 use glassraft_world::{Action, EventId, SystemKind};
 
@@ -234,8 +234,8 @@ impl Session {
         self.guidance().lesson_pause
     }
 
-    /// After a reload or in a link, only the recording knows what was done, so the actions of one instant count as one
-    /// step. Returns the latest up to the shown time, with the index of its first action.
+    /// After a reload or in a link, only the recording knows what was done. Returns its latest step up to the shown time, with the
+    /// index of that step's first action.
     fn last_recorded(&self) -> Option<(Undoable, usize)> {
         let system = self.setup().system_kind();
         if self.remote.is_some() || self.lesson_pause().is_some() || system == SystemKind::Maelstrom
@@ -252,31 +252,22 @@ impl Session {
                 .action(*index)
                 .is_some_and(|(_, receipt)| receipt.events.start >= start)
         };
-        // A join is undone together with the MemberAdd before it. Otherwise etcd would keep a voter that has no machine and is not drawn.
-        let (earlier, instant) = shown.split_at(shown.partition_point(|it| it.at < last.at));
-        let joins = matches!(instant[0].action, Action::Join { .. });
-        let asked = earlier.last().filter(|it| {
-            joins
-                && matches!(
-                    it.action,
-                    Action::Request {
-                        request: Request::MemberAdd(_),
-                        ..
-                    }
-                )
-        });
-        let begun = asked.unwrap_or(last);
-        let first = shown
-            .partition_point(|it| it.at < begun.at)
+        let boundary = shown
+            .windows(2)
+            .rposition(|pair| !is_one_command(&pair[0], &pair[1]));
+        let first = boundary
+            .map_or(0, |before| before + 1)
             .max(self.origin.prepared());
-        Some((
-            if joins {
-                Undoable::Members
-            } else {
-                Undoable::of(&last.action)
-            },
-            (first..shown.len()).find(is_users)?,
-        ))
+        let first = (first..shown.len()).find(is_users)?;
+        let joins = shown[first..]
+            .iter()
+            .any(|it| matches!(it.action, Action::Join { .. }));
+        let kind = if joins {
+            Undoable::Members
+        } else {
+            Undoable::of(&last.action)
+        };
+        Some((kind, first))
     }
 
     fn before_last_recorded(&self) -> Option<(Undoable, Checkpoint)> {
@@ -308,5 +299,25 @@ impl Session {
             }
         }
         saved
+    }
+}
+
+/// Whether two successive actions belong together. The recording cannot tell `kill n2 n3` from two clicks in a pause, so in case of
+/// doubt they do not, and *Undo* never takes back more than its label says.
+fn is_one_command(earlier: &RecordedAction, later: &RecordedAction) -> bool {
+    let is_same_instant = earlier.at == later.at;
+    let is_setting = |action: &Action| Undoable::of(action) == Undoable::Setting;
+    match (&earlier.action, &later.action) {
+        // Otherwise etcd would keep a voter that has no machine and is not drawn.
+        (
+            Action::Request {
+                request: Request::MemberAdd(_),
+                ..
+            },
+            Action::Join { .. },
+        ) => true,
+        // One change is recorded for each link or node that it concerns.
+        (Action::Join { .. } | Action::Link { .. }, Action::Link { .. }) => is_same_instant,
+        (one, other) => is_same_instant && is_setting(one) && is_setting(other),
     }
 }

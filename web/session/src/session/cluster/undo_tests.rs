@@ -115,16 +115,42 @@ fn an_action_replaces_the_rest_of_a_question_until_it_is_undone() {
 }
 
 #[test]
-fn the_actions_of_a_link_can_be_undone() {
+fn the_commands_of_one_pause_are_undone_one_by_one_in_a_link() {
+    let commands: [(Undoable, Command); 5] = [
+        (Undoable::Crash, CRASH),
+        (Undoable::Crash, |it| it.toggle_node(n(3))),
+        (Undoable::Setting, |it| {
+            it.submit(n(1), "set all pre-vote on".into())
+        }),
+        (Undoable::Cut, |it| it.submit(n(1), "cut n4".into())),
+        (Undoable::Write, |it| {
+            it.submit(n(1), "etcdctl put a 1".into())
+        }),
+    ];
     let mut first = fresh(SystemKind::Etcd);
-    let before = state(&first);
-    send(&mut first, |it| it.submit(n(1), "kill n2 n3".into()));
+    let mut steps = Vec::new();
+    for (kind, command) in commands {
+        steps.push((kind, state(&first)));
+        send(&mut first, command);
+    }
     let opened = Session::open(first.recording().clone(), Some(first.playback.shown()));
     let mut session = opened.expect("it was recorded");
     send(&mut session, |_| Ok(()));
-    assert_eq!(session.undoable(), Some(Undoable::Crash));
-    send(&mut session, Session::undo);
-    assert_eq!(state(&session), before);
+    for (kind, before) in steps.into_iter().rev() {
+        assert_eq!(session.undoable(), Some(kind));
+        send(&mut session, Session::undo);
+        assert_eq!(state(&session), before, "{kind:?}");
+    }
+    assert_eq!(session.undoable(), None);
+}
+
+#[test]
+fn adding_a_node_is_a_member_change_in_the_papers_raft_too() {
+    let mut session = fresh(SystemKind::Raft);
+    send(&mut session, |it| {
+        it.arrange(Arrangement::Question(WhatIf::AddNode))
+    });
+    assert_eq!(session.undoable(), Some(Undoable::Members));
 }
 
 #[test]

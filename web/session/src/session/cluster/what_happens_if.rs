@@ -59,11 +59,14 @@ impl Session {
             return self.submit(node, lines);
         }
         let (kind, name) = match wanted {
+            // The header's *Add a node* asks this question in all systems but etcd.
+            Arrangement::Members(_) | Arrangement::Question(WhatIf::AddNode) => {
+                (Undoable::Members, texts::faults::members())
+            }
             Arrangement::Question(asked) => (
                 Undoable::Question,
                 words::what_happens_if::label(asked, self.setup().system_kind()),
             ),
-            Arrangement::Members(_) => (Undoable::Members, texts::faults::members()),
         };
         // A change of members that is under way ends first, because the next script relies on the new member.
         let mut actions = self.recording().actions.iter().map(|it| &it.action);

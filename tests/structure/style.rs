@@ -47,6 +47,21 @@ pub(super) fn missing_prefixes(sources: &Sources) -> Vec<String> {
     missing
 }
 
+/// Complaints about `text-decoration` with several values, which Safari ignores before version 26.2.
+pub(super) fn decoration_shorthands(sources: &Sources) -> Vec<String> {
+    let sheets = sources.iter().filter(|(file, _)| file.ends_with(".css"));
+    let lines = sheets.flat_map(|(file, text)| text.lines().map(move |line| (file, line)));
+    lines
+        .filter(|(_, line)| is_decoration_shorthand(line))
+        .map(|(file, line)| format!("{file}: set the line, style and colour separately: {line}"))
+        .collect()
+}
+
+fn is_decoration_shorthand(line: &str) -> bool {
+    let values = line.trim().strip_prefix("text-decoration: ");
+    values.is_some_and(|it| it.contains(' '))
+}
+
 fn is_costly(line: &str) -> bool {
     let last = line.trim_end_matches([' ', ',', '{']).rsplit(' ').next();
     line.contains(":has(") && last.is_some_and(|part| FREQUENT.contains(&part))
@@ -58,4 +73,12 @@ fn only_a_frequent_element_after_has_is_costly() {
     assert!(is_costly("li:has(.reason) > button {"));
     assert!(!is_costly("li:has(.reason) .answer {"));
     assert!(!is_costly(".copies text {"));
+}
+
+#[test]
+fn only_a_decoration_with_several_values_is_a_shorthand() {
+    assert!(is_decoration_shorthand(
+        "  text-decoration: underline dotted;"
+    ));
+    assert!(!is_decoration_shorthand("  text-decoration: underline;"));
 }

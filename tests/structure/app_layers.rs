@@ -36,6 +36,20 @@ pub(crate) fn uses_of_other_destinations(sources: &Sources) -> Vec<String> {
         .collect()
 }
 
+/// Complaints about files that declare a component by Yew's own means. Only the attribute of `web/component/` keeps it from freezing the app.
+pub(crate) fn plain_components(sources: &Sources) -> Vec<String> {
+    const OF_YEW: [&str; 3] = ["function_component", "yew::component", "Component for "];
+    const OWN: &str = "use glassraft_component::component;";
+    app(sources)
+        .filter(|(file, _)| file.starts_with("web/src/"))
+        .filter(|(_, text)| {
+            OF_YEW.iter().any(|way| text.contains(way))
+                || text.contains("#[component") && !text.contains(OWN)
+        })
+        .map(|(file, _)| format!("{file}: declare components with #[component], after `{OWN}`"))
+        .collect()
+}
+
 /// Complaints about English messages that no file of the app names together with their module.
 pub(crate) fn unused_messages(sources: &Sources) -> Vec<String> {
     // The message `got-vote` is either the function `got_vote` or the struct `GotVote`.
@@ -134,6 +148,11 @@ fn each_rule_finds_its_violation() {
             "web/session/src/session/cluster/a.rs",
             "self.coursework.arrive()",
         ),
+        ("web/src/a.rs", "use yew::prelude::*;\n#[component]"),
+        (
+            "web/src/b.rs",
+            "use glassraft_component::component;\n#[component]",
+        ),
         ("web/texts/en/votes.ftl", "got-vote = Yes\nlost =\n    No"),
     ]);
     assert_eq!(
@@ -143,6 +162,12 @@ fn each_rule_finds_its_violation() {
     assert_eq!(
         uses_of_other_destinations(&sources),
         ["web/session/src/session/cluster/a.rs must not use coursework"]
+    );
+    assert_eq!(
+        plain_components(&sources),
+        [
+            "web/src/a.rs: declare components with #[component], after `use glassraft_component::component;`"
+        ]
     );
     assert_eq!(
         unused_messages(&sources),

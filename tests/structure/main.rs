@@ -133,6 +133,16 @@ fn styles_have_the_prefixes_that_browsers_need() {
 }
 
 #[test]
+fn styles_have_no_shorthand_that_safari_ignores() {
+    expect_none(&style::decoration_shorthands(&Sources::tracked()));
+}
+
+#[test]
+fn every_component_is_declared_with_our_attribute() {
+    expect_none(&app_layers::plain_components(&Sources::tracked()));
+}
+
+#[test]
 fn no_selector_restyles_the_picture_in_every_frame() {
     expect_none(&style::costly_selectors(&Sources::tracked()));
 }

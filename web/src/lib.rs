@@ -25,7 +25,7 @@ use session::{SessionCommand, Store};
 
 /// Shows the app in the element `app` of the document.
 pub fn show() {
-    browser::show_panics(|place| texts::common::panicked(place).text());
+    browser::show_failures();
     let Some(root) = document().get_element_by_id("app") else {
         return;
     };
@@ -35,6 +35,7 @@ pub fn show() {
             if !has_language {
                 store.send(SessionCommand::ShowNotice(model::Notice::LanguageMissing));
             }
+            browser::survive_page_translation();
             yew::Renderer::<ui::App>::with_root_and_props(root, ui::AppProps { store }).render();
         };
         if Store::is_live() {

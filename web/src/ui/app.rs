@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
@@ -91,13 +92,14 @@ fn Page() -> Html {
         let store = store.clone();
         let on_dialog = on_dialog.clone();
         use_effect_with((), move |()| {
+            let repetitions = browser::ignore_repeated_input(&window());
             let listeners = [
                 listen_to_keys(store, on_dialog),
                 listen_to_clicks(),
                 browser::follow_focus(),
                 browser::show_what_opens(),
             ];
-            move || drop(listeners)
+            move || drop((repetitions, listeners))
         });
     }
     // A trace that is chosen under *Share* would otherwise open behind that dialog.
@@ -253,6 +255,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
             KeyAction::OpenDialog(dialog) => on_dialog.emit(dialog),
             KeyAction::WriteDraft => client::send(&store, Request::Write),
             KeyAction::CloseForm => client::close_form(&store),
+            KeyAction::LeaveField => browser::blur(),
         }
     })
 }
@@ -321,6 +324,5 @@ fn NoticeBar() -> Html {
             </div>
         }
     });
-    // Yew fails to insert a component before an empty one whose next sibling has just gone.
-    html! { <div>{ alert }<StorageWarning /><div><TrialBar /></div></div> }
+    html! { <div>{ alert }<StorageWarning /><TrialBar /></div> }
 }

@@ -4,8 +4,14 @@ dismiss = Schließen
 # close = Close
 close = Schließen
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = Glassraft wurde durch einen Programmfehler gestoppt ({ $place }). Lade die Seite neu, um deine Sitzung wiederherzustellen.
+# failed = Glassraft has stopped because of a bug
+failed = Glassraft wurde durch einen Programmfehler gestoppt
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = Lade die Seite neu, um zu deinem Lauf zurückzukehren.
+
+# reload = Reload
+reload = Neu laden
 
 # list-next = { $items }, { $item }
 list-next = { $items }, { $item }

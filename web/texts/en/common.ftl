@@ -5,8 +5,10 @@ dismiss = Dismiss
 # The button that closes a dialog.
 close = Close
 
-# Replaces the app after a panic. $place is a location in the source code.
-panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
+# The notice that replaces the app after a panic: its title, its text and its button.
+failed = Glassraft has stopped because of a bug
+failed-advice = Reload the page to return to your run.
+reload = Reload
 
 # The items of a list are added one after the other: “n1, n2 and n3”.
 list-next = { $items }, { $item }

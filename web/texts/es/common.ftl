@@ -4,8 +4,14 @@ dismiss = Cerrar
 # close = Close
 close = Cerrar
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = Glassraft se ha detenido por un error interno ({ $place }). Recarga la página para recuperar tu sesión.
+# failed = Glassraft has stopped because of a bug
+failed = Glassraft se ha detenido por un error interno
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = Recarga la página para volver a tu ejecución.
+
+# reload = Reload
+reload = Recargar
 
 # list-next = { $items }, { $item }
 list-next = { $items }, { $item }

@@ -4,8 +4,14 @@ dismiss = Masquer
 # close = Close
 close = Fermer
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = Glassraft s’est arrêté à cause d’un bug ({ $place }). Rechargez la page pour restaurer votre session.
+# failed = Glassraft has stopped because of a bug
+failed = Glassraft s’est arrêté à cause d’un bug
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = Rechargez la page pour revenir à votre exécution.
+
+# reload = Reload
+reload = Recharger
 
 # list-next = { $items }, { $item }
 list-next = { $items }, { $item }

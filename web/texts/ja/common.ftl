@@ -4,8 +4,14 @@ dismiss = 閉じる
 # close = Close
 close = 閉じる
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = 不具合のためGlassraftが停止しました（{ $place }）。ページを再読み込みすると、セッションが復元されます。
+# failed = Glassraft has stopped because of a bug
+failed = 不具合のためGlassraftが停止しました
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = ページを再読み込みすると、元の実行に戻れます。
+
+# reload = Reload
+reload = 再読み込み
 
 # list-next = { $items }, { $item }
 list-next = { $items }、{ $item }

@@ -4,8 +4,14 @@ dismiss = Fechar
 # close = Close
 close = Fechar
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = O Glassraft parou por causa de um bug ({ $place }). Recarregue a página para restaurar sua sessão.
+# failed = Glassraft has stopped because of a bug
+failed = O Glassraft parou por causa de um bug
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = Recarregue a página para voltar à sua execução.
+
+# reload = Reload
+reload = Recarregar
 
 # list-next = { $items }, { $item }
 list-next = { $items }, { $item }

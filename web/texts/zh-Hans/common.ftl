@@ -4,8 +4,14 @@ dismiss = 知道了
 # close = Close
 close = 关闭
 
-# panicked = Glassraft has stopped because of a bug ({ $place }). Reload the page to restore your session.
-panicked = Glassraft 因程序错误而停止（{ $place }）。刷新页面即可恢复会话。
+# failed = Glassraft has stopped because of a bug
+failed = Glassraft 因程序错误而停止
+
+# failed-advice = Reload the page to return to your run.
+failed-advice = 刷新页面即可回到你的运行。
+
+# reload = Reload
+reload = 刷新
 
 # list-next = { $items }, { $item }
 list-next = { $items }、{ $item }

@@ -9,6 +9,7 @@ mod documents;
 mod dom;
 mod encoder;
 mod environment;
+mod failure;
 mod file;
 mod focus;
 mod folders;
@@ -16,8 +17,10 @@ mod language;
 mod live;
 mod mirror;
 mod modal;
-mod panics;
+mod page_translation;
 mod picture;
+mod rendering;
+mod repeated_input;
 mod search;
 mod second_window;
 mod size;
@@ -39,6 +42,7 @@ pub use environment::{
     now_ms, open_tab, prefers_reduced_motion, print, public_address, random, random_seed, reload,
     sleep, store, store_in_tab, stored, stored_in_tab, today, with_own_language,
 };
+pub use failure::show_failures;
 pub use file::{
     ReadFile, download, dropped_file, read_chosen_bytes, read_chosen_text, read_whole, take_chosen,
 };
@@ -51,8 +55,10 @@ pub use live::{
 };
 pub use mirror::Mirror;
 pub use modal::{is_closed_by_user, use_modal};
-pub use panics::show_panics;
+pub use page_translation::survive_page_translation;
 pub use picture::{download_png, svg_file};
+pub use rendering::hand_to_yew;
+pub use repeated_input::ignore_repeated_input;
 pub use search::{has_command_key, index_file, is_search_key};
 pub use second_window::{SecondWindow, has_one_screen};
 pub use size::{Size, shrink_to_fit, use_size};
@@ -64,5 +70,6 @@ pub(crate) use environment::{
     history_state, is_out_of_sight, ms_until, prefers_dark, repeat_in_history, set_fragment,
     whole_fragment,
 };
+pub(crate) use failure::has_failed;
 pub(crate) use language::{language_file, wanted_language};
 pub(crate) use live::{connect, get_live_file, is_served_for_class, text_of};

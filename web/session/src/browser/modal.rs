@@ -3,6 +3,8 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
+use super::failure::has_failed;
+
 /// The return value of a dialog that the app has closed, until its `close` event arrives.
 const BY_APP: &str = "app";
 
@@ -19,6 +21,8 @@ pub fn use_modal(open: bool) -> NodeRef {
     use_effect_with((state, node.clone()), move |(_, node)| {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
             match (open, dialog.open()) {
+                // It would cover the notice of the failure.
+                (true, false) if has_failed() => {}
                 (true, false) => drop(dialog.show_modal()),
                 (false, true) => dialog.close_with_return_value(BY_APP),
                 _ => {}

@@ -10,6 +10,7 @@ use web_sys::{Document, Element, HtmlDocument, HtmlLinkElement, KeyboardEvent, W
 use yew::Callback;
 
 use super::dom::clicked_key;
+use super::repeated_input::ignore_repeated_input;
 use super::undo_key::undo_key;
 
 /// A window, which closes when this is dropped or the page ends.
@@ -17,6 +18,7 @@ pub struct SecondWindow {
     window: Window,
     /// The element into which the window's content is drawn.
     pub root: Element,
+    _repetitions: [EventListener; 3],
     _listeners: [EventListener; 4],
 }
 
@@ -37,6 +39,7 @@ impl SecondWindow {
         let on_click = on_key.clone();
         let options = EventListenerOptions::enable_prevent_default();
         let closing = second.clone();
+        let repetitions = ignore_repeated_input(&second);
         let listeners = [
             EventListener::new_with_options(&second, "keydown", options, move |event| {
                 let key: &KeyboardEvent = event.unchecked_ref();
@@ -60,6 +63,7 @@ impl SecondWindow {
         Some(Self {
             root: content.body()?.into(),
             window: second,
+            _repetitions: repetitions,
             _listeners: listeners,
         })
     }

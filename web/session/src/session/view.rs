@@ -208,9 +208,22 @@ impl ThrottledView {
 }
 
 impl View {
-    /// The number of nodes at the shown moment.
+    /// The number of nodes at the shown moment, including removed ones.
     pub fn nodes(&self) -> u8 {
         u8::try_from(self.frame.nodes.len()).unwrap_or(u8::MAX)
+    }
+
+    /// The nodes that have not been removed from the cluster.
+    pub fn members(&self) -> impl Iterator<Item = NodeId> {
+        let nodes = self.frame.nodes.iter();
+        nodes
+            .filter(|node| node.state != NodeState::Removed)
+            .map(|node| node.node)
+    }
+
+    /// The number of [`Self::members`], which a new run like this one starts with.
+    pub fn cluster_size(&self) -> u8 {
+        u8::try_from(self.members().count().max(1)).unwrap_or(u8::MAX)
     }
 
     /// What a step goes to. In the Logs view, whatever a node decides is a change.

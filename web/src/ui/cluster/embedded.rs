@@ -1,5 +1,6 @@
 //! The app in a frame of another page: the view, a few buttons, and the text of a lesson or a task.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;
@@ -60,11 +61,11 @@ fn Buttons() -> Html {
     let toggle = store.on_click(SessionCommand::TogglePlay);
     html! {
         <>
-            <Button test_id="back" label={texts::scenes::back()} onclick={store.on_click(back)} />
-            <button type="button" class="primary" data-testid="play" data-playing={playing.to_string()} onclick={toggle}>
+            <Button test_id="back" repeats=true label={texts::scenes::back()} onclick={store.on_click(back)} />
+            <button type="button" class="primary" data-testid="play" data-repeats="true" data-playing={playing.to_string()} onclick={toggle}>
                 { if playing { texts::playback::pause() } else { texts::playback::play() } }
             </button>
-            <Button test_id="next" label={texts::scenes::next()} onclick={store.on_click(next)} />
+            <Button test_id="next" repeats=true label={texts::scenes::next()} onclick={store.on_click(next)} />
         </>
     }
 }

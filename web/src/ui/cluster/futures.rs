@@ -3,6 +3,7 @@
 use std::iter::repeat_n;
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_futures::{FUTURES, FuturesQuestion, Group, Outcome};
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! What replaces the view: what the user has opened, or else the picture of an anomaly.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

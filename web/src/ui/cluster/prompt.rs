@@ -1,5 +1,6 @@
 //! What is asked in place of the sentence above the view, or below the picture.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Prompt;

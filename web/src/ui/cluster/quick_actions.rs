@@ -1,5 +1,6 @@
 //! The buttons below the view. The presenter mode has keys for the same.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use glassraft_world::{Exercise, SystemKind};
 use yew::prelude::*;
@@ -122,7 +123,6 @@ fn QuickActions() -> Html {
             }
             if picture == Picture::Sequence { <RoutineSwitch /> }
             <InspectionButtons />
-            // The paragraph stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
             <p hidden={is_cut}>
                 <span>
                     if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }

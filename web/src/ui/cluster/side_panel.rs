@@ -1,5 +1,6 @@
 //! The panel beside the view: the explanation of the run, a quiz, a lesson, a task, or a tool of the drawer.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Tab;

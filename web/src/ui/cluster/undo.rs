@@ -1,5 +1,6 @@
 //! The buttons *Undo* and *Redo*.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Undoable;
@@ -27,11 +28,13 @@ pub(crate) fn UndoButtons() -> Html {
     html! {
         <div class="undo-redo">
             if undoable.or(redoable).is_some() {
-                <button type="button" data-testid="undo" disabled={undoable.is_none()} aria-label={undo.clone()} title={undo.clone()}
-                    onclick={store.on_click(SessionCommand::Undo)}><b>{ "↶" }</b><span class="undo-name">{ undo }</span></button>
+                <button type="button" data-testid="undo" data-repeats="true" disabled={undoable.is_none()} aria-label={undo.clone()}
+                    title={undo.clone()} onclick={store.on_click(SessionCommand::Undo)}>
+                    <b>{ "↶" }</b><span class="undo-name">{ undo }</span>
+                </button>
             }
             if let Some(redo) = redo {
-                <button type="button" data-testid="redo" aria-label={redo.clone()} title={redo}
+                <button type="button" data-testid="redo" data-repeats="true" aria-label={redo.clone()} title={redo}
                     onclick={store.on_click(SessionCommand::Redo)}>
                     <b>{ "↷" }</b>
                 </button>

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::Work;
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::{Progress, Topic};

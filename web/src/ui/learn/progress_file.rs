@@ -1,5 +1,6 @@
 //! Saving a student's progress as a file, and the warning when that is the only way to keep it.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::{PageView, ProgressFile};

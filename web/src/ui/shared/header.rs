@@ -1,5 +1,6 @@
 //! The header: the four destinations, what is open, and the menus.
 
+use glassraft_component::component;
 use glassraft_run::systems;
 use glassraft_share::RunStart;
 use glassraft_world::{MAX_NODES, SystemKind};
@@ -27,7 +28,7 @@ pub(crate) struct HeaderProps {
 #[component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
     let store = use_store();
-    let (system, nodes) = use_view(|view| (view.start.system, view.nodes()));
+    let (system, nodes) = use_view(|view| (view.start.system, view.cluster_size()));
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let (screen, destination) = use_view(|view| (view.screen.clone(), view.destination()));
     let subject = use_view(Subject::of);
@@ -305,7 +306,7 @@ fn system_choices(store: &Store, chosen: SystemKind) -> Html {
 /// The start of a run like this one. Nodes can have joined or left it.
 fn next_start(view: &View) -> RunStart {
     RunStart {
-        nodes: view.nodes(),
+        nodes: view.cluster_size(),
         ..view.start
     }
 }

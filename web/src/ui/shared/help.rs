@@ -1,5 +1,6 @@
 //! The help dialog: keys and legend.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::ManualPage;

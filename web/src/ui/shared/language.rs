@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use glassraft_component::component;
 use wasm_bindgen_futures::spawn_local;
 use yew::html::ChildrenProps;
 use yew::prelude::*;

@@ -27,8 +27,11 @@ use crate::ui::cluster::what_happens_if::ask_by_key;
 use crate::ui::cluster::why::{list_key, why_key};
 use crate::{browser, words};
 
-/// Elements that handle all keys themselves.
-const TYPING: &str = "input, select, textarea, dialog[open], [contenteditable]";
+/// Elements that handle all keys themselves, apart from Escape.
+const TYPING: &str = "input, select, textarea, .hand, .menu.of-form";
+
+/// Elements in which Escape only ends the typing.
+const TEXT_FIELDS: &str = "textarea, input:not([type=checkbox], [type=radio], [type=range])";
 
 /// The slider of the pace, which keeps the focus. It does not use the space bar.
 const PACE: &str = ".pace input";
@@ -52,6 +55,8 @@ pub(crate) enum KeyAction {
     /// Write the value that the user has typed.
     WriteDraft,
     CloseForm,
+    /// Take the focus out of a text field, so that the keys are shortcuts again.
+    LeaveField,
 }
 
 /// The action of a key; `None` leaves the key to the browser.
@@ -99,8 +104,14 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
             None => prompt_key(&key, &view),
         };
     }
+    if has_modifier || event.default_prevented() || event.is_composing() || is_in("dialog[open]") {
+        return None;
+    }
+    if key == "Escape" && is_in(TEXT_FIELDS) {
+        return Some(KeyAction::LeaveField);
+    }
     let plays = key == " " && is_in(PACE);
-    if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
+    if is_in(TYPING) && !plays && key != "Escape" {
         return None;
     }
     if store.view().lecture.is_blank() && !is_modifier(&key) {

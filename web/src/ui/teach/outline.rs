@@ -1,5 +1,6 @@
 //! The outline of the open lecture, from which the lecturer can jump to any part, share the lecture or print it.
 
+use glassraft_component::component;
 use glassraft_lessons::lecture::{Content, Part};
 use yew::prelude::*;
 

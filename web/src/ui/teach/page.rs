@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::lecture::{BuiltInLecture, LectureSource, built_in_lectures};
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! What the keys of the presenter mode do. A click on one presses it.
 
+use glassraft_component::component;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
@@ -165,7 +166,8 @@ pub(crate) fn KeyLine() -> Html {
 /// A button that shows only its key.
 fn bare_key(key: &str, name: &str, label: String) -> Html {
     html! {
-        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key.to_owned()} aria-label={label}>
+        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key.to_owned()} aria-label={label}
+            data-repeats="true">
             <kbd>{ name }</kbd>
         </button>
     }
@@ -197,7 +199,7 @@ fn next_label(turn: Option<Turn>) -> &'static str {
 
 fn space_button(store: &Store, command: SessionCommand, label: &'static str) -> Html {
     html! {
-        <button type="button" class="primary" data-testid="key-next" onclick={store.on_click(command)}>
+        <button type="button" class="primary" data-testid="key-next" data-repeats="true" onclick={store.on_click(command)}>
             <kbd>{ quick_actions::space_key() }</kbd>{ label }
         </button>
     }

@@ -1,5 +1,6 @@
 //! The screen for a projector: the sentence, the view, a thin timeline, and the keys; or what a class votes on.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;

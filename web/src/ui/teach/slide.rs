@@ -1,5 +1,6 @@
 //! A slide of a lecture, or the takeaway of a lesson, in place of the run.
 
+use glassraft_component::component;
 use glassraft_lessons::lecture::{self, Content};
 use glassraft_lessons::scene::Text;
 use web_sys::HtmlElement;

@@ -36,6 +36,7 @@ impl Store {
         drop(session);
         let is_hidden = browser::is_hidden()
             || browser::is_out_of_sight()
+            || browser::has_failed()
             || view.side_by_side().is_some()
             || waits;
         let is_moving = (view.playing || view.busy || needs_frames) && !is_hidden;

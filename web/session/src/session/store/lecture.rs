@@ -63,7 +63,7 @@ impl Store {
         // A lesson can begin with a single node.
         let nodes = match view.throttled.lesson {
             Some(_) => RunStart::default().nodes,
-            None => view.nodes(),
+            None => view.cluster_size(),
         };
         self.start_fresh_with(nodes, view)
     }
@@ -96,7 +96,7 @@ impl Store {
         self.start_default_run(
             RunStart {
                 system,
-                nodes: view.nodes(),
+                nodes: view.cluster_size(),
                 ..view.start
             },
             view,

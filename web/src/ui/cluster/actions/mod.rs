@@ -10,7 +10,9 @@ use yew::{Callback, MouseEvent};
 
 use crate::session::{SessionCommand, Store, View};
 
-pub(crate) use requests::{OPEN_FORM, Proposal, asked, open_form, step_through_write, write_value};
+pub(crate) use requests::{
+    OPEN_FORM, Proposal, asked, open_form, recipient, step_through_write, write_value,
+};
 
 /// A click handler that sends the command that fits the moment of the click, if there is one.
 pub(crate) fn on_click(

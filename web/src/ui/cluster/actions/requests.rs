@@ -24,6 +24,12 @@ pub(crate) fn open_form(store: &Store, node: NodeId, key: Option<&str>) {
     store.send(OPEN_FORM);
 }
 
+/// The node that the user has chosen in the form, unless it is no member at the shown moment.
+pub(crate) fn recipient(view: &View) -> Option<NodeId> {
+    let chosen = view.draft().node?;
+    view.members().find(|member| *member == chosen)
+}
+
 /// The node that gets a request: the chosen one, the one whose view is shown, the leader, or else any that runs.
 pub(crate) fn asked(view: &View, chosen: Option<NodeId>) -> Option<Asked<'_>> {
     let setup = &*view.setup;

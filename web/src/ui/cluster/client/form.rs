@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_run::NodeState;
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use crate::browser;
 use crate::model::{Draft, DraftError};
 use crate::session::{LectureCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, ask};
-use crate::ui::cluster::actions::{Proposal, asked};
+use crate::ui::cluster::actions::{Proposal, asked, recipient};
 use crate::ui::shared::widgets::{Dropdown, phrase_html};
 use crate::words::{self, ask::KeyRequest};
 
@@ -39,7 +39,7 @@ struct Offer {
 }
 
 fn offers(view: &View, filled: &Proposal) -> Vec<Offer> {
-    let Some(node) = asked(view, view.draft().node).or_else(|| asked(view, NodeId::new(1))) else {
+    let Some(node) = asked(view, recipient(view)).or_else(|| asked(view, NodeId::new(1))) else {
         return Vec::new();
     };
     let offer = |request: Request| {
@@ -93,7 +93,7 @@ fn problem(view: &View, filled: &Proposal) -> Option<Phrase> {
     if *view.draft() == Draft::default() && !view.asks_for_request() {
         return None;
     }
-    match asked(view, view.draft().node) {
+    match asked(view, recipient(view)) {
         Some(node) => node.note(&filled.key).or_else(|| {
             node.write(&filled.key, &filled.value)
                 .err()
@@ -111,14 +111,9 @@ fn recipients(view: &View) -> Vec<(u8, String)> {
         None if view.setup.system_kind() == SystemKind::Redis => texts::nodes::primary().to_owned(),
         None => texts::nodes::leader(view.voice).to_owned(),
     };
-    let members = view
-        .frame
-        .nodes
-        .iter()
-        .filter(|node| node.state != NodeState::Removed);
     [(0, usual)]
         .into_iter()
-        .chain(members.map(|node| (node.node.number(), node.node.to_string())))
+        .chain(view.members().map(|node| (node.number(), node.to_string())))
         .collect()
 }
 
@@ -240,7 +235,7 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
         }
     });
     use_effect_with(
-        (select.clone(), draft.node, nodes.len()),
+        (select.clone(), recipient(&view), nodes.clone()),
         |(element, chosen, _)| {
             if let Some(list) = element.cast::<HtmlSelectElement>() {
                 list.set_value(&chosen.map_or(0, NodeId::number).to_string());

@@ -86,11 +86,7 @@ fn select_text(_: &Store, _: &Event, target: &Element) {
     }
 }
 
-fn click(store: &Store, event: &Event, target: &Element) {
-    // The first half of a double click may have opened the form under the pointer.
-    if store.view().asks_for_request() && event.unchecked_ref::<MouseEvent>().detail() > 1 {
-        return;
-    }
+fn click(store: &Store, _: &Event, target: &Element) {
     let button = target
         .closest("button")
         .ok()

@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::model::{Draft, Notice};
 use crate::session::{FormCommand, LectureCommand, SessionCommand, Store, WhyCommand};
-use crate::ui::cluster::actions::{OPEN_FORM, Proposal, asked};
+use crate::ui::cluster::actions::{OPEN_FORM, Proposal, asked, recipient};
 use crate::words::ask::{Asked, KeyRequest};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,8 +57,8 @@ pub(crate) fn send(store: &Store, request: Request) {
     let draft = view.draft();
     let is_prompt = view.asks_for_request();
     let filled = Proposal::of(store).amended(draft);
-    let Some((node, line)) =
-        asked(&view, draft.node).and_then(|it| Some((it.node.node, request.line(it, &filled)?)))
+    let Some((node, line)) = asked(&view, recipient(&view))
+        .and_then(|it| Some((it.node.node, request.line(it, &filled)?)))
     else {
         return;
     };

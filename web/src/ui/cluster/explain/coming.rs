@@ -1,5 +1,6 @@
 //! The names of the phases that are still to come. The first of them leads to its phase.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
@@ -21,7 +22,7 @@ pub(super) fn ComingPhases() -> Html {
     html! {
         <p class="coming" data-testid="coming-phases">
             <span>{ story_lines::ahead() }</span>
-            <button type="button" class="plain" title={playback::next_phase()} data-testid="next-phase"
+            <button type="button" class="plain" title={playback::next_phase()} data-testid="next-phase" data-repeats="true"
                 onclick={store.on_click(SessionCommand::NextPhase)}>{ title(*next) }</button>
             for stage in later {
                 <span class="later">{ title(*stage) }</span>

@@ -1,5 +1,6 @@
 //! What stands below a story: the rule that has decided and, on request, the message and the variables.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;

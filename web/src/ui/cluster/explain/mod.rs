@@ -11,6 +11,7 @@ mod story;
 
 pub(crate) use node_observations::Noticed;
 
+use glassraft_component::component;
 use glassraft_explanation::narration::writes_need_keys;
 use glassraft_world::EventId;
 use yew::prelude::*;
@@ -34,8 +35,9 @@ use story::{StorySoFar, short_name};
 #[component]
 pub(crate) fn Explain() -> Html {
     let is_new = use_view(View::is_untouched);
-    let welcome =
-        use_view(|view| words::story_lines::welcome(view.setup.system_kind(), view.nodes()).text());
+    let welcome = use_view(|view| {
+        words::story_lines::welcome(view.setup.system_kind(), view.cluster_size()).text()
+    });
     let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {

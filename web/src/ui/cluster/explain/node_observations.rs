@@ -1,6 +1,7 @@
 //! The panel of one node's view: what the node has noticed, and the rule that it has just followed.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
@@ -39,7 +40,8 @@ pub(crate) fn Noticed(props: &NoticedProps) -> Html {
             </div>
             <p class="part">{ knowledge::hint() }</p>
             <div class="onwards">
-                <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
+                <button type="button" class="primary" data-testid="next-step" data-repeats="true"
+                    onclick={store.on_click(SessionCommand::Step)}>
                     { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
                 </button>
             </div>

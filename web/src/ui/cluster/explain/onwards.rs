@@ -1,5 +1,6 @@
 //! The buttons that lead through a story, and on from its end.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, View, use_store, use_view};
@@ -29,7 +30,7 @@ pub(super) fn Onwards() -> Html {
     };
     html! {
         <div class="onwards" hidden={has_played_on}>
-            <button type="button" class="primary" data-testid={test_id} onclick={store.on_click(command)}>
+            <button type="button" class="primary" data-testid={test_id} data-repeats="true" onclick={store.on_click(command)}>
                 { label }<span aria-hidden="true">{ sign }</span>
             </button>
             if is_at_end {

@@ -1,5 +1,6 @@
 //! *Where things stand*: who leads, and what has become of the user's latest requests.
 
+use glassraft_component::component;
 use glassraft_explanation::outcome::{RequestFate, RequestRow};
 use glassraft_reasons::Question;
 use glassraft_run::Told;

@@ -1,5 +1,6 @@
 //! A story, with one line for each phase, whose parts lead to their moments.
 
+use glassraft_component::component;
 use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_explanation::stop::{Stop, stop_of};
 use glassraft_explanation::story::{Line, OutlineItem, Story, Topic};

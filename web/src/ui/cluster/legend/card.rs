@@ -1,5 +1,6 @@
 //! The card with one explanation, and the ring around what it explains.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use gloo::utils::document_element;
 use web_sys::Element;
@@ -128,8 +129,8 @@ pub(super) fn Card(props: &CardProps) -> Html {
             if *trigger == Trigger::Tour {
                 <div class="tour-buttons">
                     <Button test_id="mark-legend" label={help::legend()} onclick={props.on_legend.reform(|_| ())} />
-                    <Button test_id="mark-back" label={texts::scenes::back()} onclick={props.on_turn.reform(|_| false)} />
-                    <Button primary=true test_id="mark-next" label={onwards} onclick={props.on_turn.reform(|_| true)} />
+                    <Button test_id="mark-back" repeats=true label={texts::scenes::back()} onclick={props.on_turn.reform(|_| false)} />
+                    <Button primary=true test_id="mark-next" repeats=true label={onwards} onclick={props.on_turn.reform(|_| true)} />
                 </div>
             }
             if matches!(trigger, Trigger::Click | Trigger::Tour) {

@@ -1,5 +1,6 @@
 //! The legend of the shown view.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use glassraft_world::SystemKind;
 use yew::prelude::*;

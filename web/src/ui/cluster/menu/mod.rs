@@ -7,6 +7,7 @@ mod place;
 pub(crate) use items::{companions, is_allowed};
 pub(crate) use message::{message_card, sent_message};
 
+use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -17,6 +18,7 @@ use crate::model::MenuTarget;
 use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::ui::cluster::actions::open_form;
 use crate::ui::shared::form::Form;
+use crate::ui::shared::widgets::use_escape;
 use crate::{texts, words};
 
 use items::{MenuChoice, MenuItem, items};
@@ -98,11 +100,13 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     let onkeydown = {
         let list = list.clone();
         let close = close.clone();
-        Callback::from(move |event: KeyboardEvent| match target {
-            MenuTarget::Form(_) => on_form_key(&event, &close),
-            _ => on_key(&event, &list, &close),
+        Callback::from(move |event: KeyboardEvent| {
+            if !matches!(target, MenuTarget::Form(_)) {
+                on_key(&event, &list, &close);
+            }
         })
     };
+    use_escape(&list, true, close.clone());
     let row = |(place, item): (usize, &MenuItem)| {
         let current = possible.iter().find(|other| other.action == item.action);
         let onclick = current.map(|MenuItem { choice, .. }| {
@@ -172,18 +176,10 @@ fn on_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {
         "ArrowUp" => -1,
         "Home" => return take(event, || focus(list, 0)),
         "End" => return take(event, || focus(list, -1)),
-        "Escape" | "Tab" => return take(event, || close.emit(())),
+        "Tab" => return take(event, || close.emit(())),
         _ => return,
     };
     take(event, || focus(list, focused(list) + step));
-}
-
-/// A form handles its keys itself, except Escape. No key reaches the app's shortcuts.
-fn on_form_key(event: &KeyboardEvent, close: &Callback<()>) {
-    match event.key().as_str() {
-        "Escape" => take(event, || close.emit(())),
-        _ => event.stop_propagation(),
-    }
 }
 
 fn take(event: &KeyboardEvent, act: impl FnOnce()) {

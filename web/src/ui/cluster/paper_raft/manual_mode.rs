@@ -1,5 +1,6 @@
 //! The line that explains why nothing happens in manual mode.
 
+use glassraft_component::component;
 use glassraft_raft::{Order, Setting};
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! The form for a hand-made request. It stands below the picture, so that the logs stay in sight.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_component::component;
 use glassraft_console::parse_actions;
 use glassraft_run::{NodeState, Run};
 use glassraft_world::ActionError;
@@ -11,7 +12,7 @@ use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
-use crate::ui::shared::widgets::{Select, callback};
+use crate::ui::shared::widgets::{Select, callback, use_escape};
 
 /// Opens the form for a node that is up, and that does not lead if there is a choice.
 pub(crate) fn ask_for_message(view: &View) -> Option<SessionCommand> {
@@ -42,6 +43,11 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
     let problem = use_state_eq(|| None::<Problem>);
     let frame = use_view(|view| view.throttled.frame.nodes.clone());
     use_effect_with((), |()| browser::focus_named("hand-call"));
+    let cancel = callback(&store, |store, ()| {
+        close(store, SessionCommand::Lecture(LectureCommand::Ask(None)));
+    });
+    let form = use_node_ref();
+    use_escape(&form, true, cancel.clone());
     let Some(request) = (*typed).clone() else {
         return html! {};
     };
@@ -76,20 +82,10 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
     let can_time_out = frame.iter().any(|node| {
         node.node == to && matches!(node.state, NodeState::Up(role) if role != Role::Leader)
     });
-    let cancel = callback(&store, |store, ()| {
-        close(store, SessionCommand::Lecture(LectureCommand::Ask(None)));
-    });
-    // No key in the form reaches the app's shortcuts.
-    let onkeydown = callback(&cancel, |cancel, event: KeyboardEvent| {
-        event.stop_propagation();
-        if event.key() == "Escape" {
-            cancel.emit(());
-        }
-    });
     let blamed = problem.as_ref().and_then(|(field, _)| *field);
     let inputs = (0..request.fields.len()).map(|place| input(&request, place, blamed, &change));
     html! {
-        <form class="hand" data-testid="hand" aria-label={paper::hand_title()} autocomplete="off" novalidate=true {onsubmit} {onkeydown}>
+        <form class="hand" data-testid="hand" aria-label={paper::hand_title()} autocomplete="off" novalidate=true {onsubmit} ref={form}>
             <div class="hand-route">{ route(&store, &request, &change) }</div>
             <div class="hand-fields">{ for inputs }</div>
             <div class="hand-buttons">

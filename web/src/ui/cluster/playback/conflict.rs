@@ -1,6 +1,7 @@
 //! A chart above the timeline: the operations that no order explains, when linearizability is broken.
 
 use glassraft_base::Micros;
+use glassraft_component::component;
 use glassraft_world::promises::Promise;
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;

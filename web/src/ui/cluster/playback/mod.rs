@@ -12,6 +12,7 @@ mod violation_chart;
 
 pub(crate) use thin_timeline::ThinTimeline;
 
+use glassraft_component::component;
 use glassraft_run::{BranchId, StepKind};
 use glassraft_world::SystemKind;
 use web_sys::HtmlInputElement;
@@ -94,7 +95,9 @@ fn Buttons() -> Html {
     let button = |test_id: &'static str, title: &'static str, path, command: SessionCommand| {
         let onclick = store.on_click(command);
         html! {
-            <button type="button" class="icon" data-testid={test_id} {onclick} {title} aria-label={title}>{ icon(path) }</button>
+            <button type="button" class="icon" data-testid={test_id} data-repeats="true" {onclick} {title} aria-label={title}>
+                { icon(path) }
+            </button>
         }
     };
     let (play_words, play_path) = if playing {
@@ -106,7 +109,7 @@ fn Buttons() -> Html {
     html! {
         <div class="buttons">
             { button("step-back", texts::playback::step_back(), "M5 5h2.6v14H5zM19 5v14L9 12z", SessionCommand::StepBack) }
-            <button type="button" class="icon primary" data-testid="play" data-playing={playing.to_string()}
+            <button type="button" class="icon primary" data-testid="play" data-repeats="true" data-playing={playing.to_string()}
                 onclick={toggle} title={play_words} aria-label={play_words}>{ icon(play_path) }</button>
             { button("step", texts::playback::step(), "M16.4 5H19v14h-2.6zM5 5v14l10-7z", SessionCommand::Step) }
         </div>

@@ -1,11 +1,13 @@
 //! The points of no return on the timeline. Pressing one goes to its step and explains it.
 
+use glassraft_component::component;
 use glassraft_explanation::survival::NoReturn;
 use yew::prelude::*;
 
 use crate::browser::set_style;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
+use crate::ui::shared::widgets::use_escape;
 
 /// The width of a mark, in CSS pixels.
 pub(super) const MARK_PX: f64 = 24.0;
@@ -25,6 +27,13 @@ pub(super) fn NoReturnMarks(props: &NoReturnProps) -> Html {
     let (stopped_at, _) =
         use_view(|view| ((!view.playing).then_some(view.frame.events), view.language));
     let explained = pressed.filter(|point| Some(point.events) == stopped_at);
+    let marks = use_node_ref();
+    let close = pressed.setter();
+    use_escape(
+        &marks,
+        explained.is_some(),
+        Callback::from(move |()| close.set(None)),
+    );
     let mark = |&(point, _, ref place): &(NoReturn, f64, NodeRef)| {
         let is_open = explained == Some(point);
         let store = store.clone();
@@ -56,7 +65,7 @@ pub(super) fn NoReturnMarks(props: &NoReturnProps) -> Html {
         }
     });
     html! {
-        <div class="no-return">
+        <div class="no-return" ref={marks}>
             <>{ for in_order.iter().map(mark) }</>
             <p role="status" data-testid="no-return-reason">
                 if let Some(point) = explained {

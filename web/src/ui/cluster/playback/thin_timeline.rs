@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_component::component;
 use glassraft_reasons::Question;
 use web_sys::Element;
 use yew::prelude::*;

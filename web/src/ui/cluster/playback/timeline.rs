@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_component::component;
 use glassraft_explanation::survival::NoReturn;
 use glassraft_reasons::Question;
 use glassraft_world::EventId;

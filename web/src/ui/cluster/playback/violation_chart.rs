@@ -2,6 +2,7 @@
 //! promise.
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_component::component;
 use glassraft_run::check::Moment;
 use glassraft_run::{NodeState, TimelineSpan};
 use glassraft_world::SystemKind;

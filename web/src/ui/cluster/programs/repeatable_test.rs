@@ -1,5 +1,6 @@
 //! The faults of a student's run as a test: saved, or repeated with the program as it is now.
 
+use glassraft_component::component;
 use serde::Deserialize;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

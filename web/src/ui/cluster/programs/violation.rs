@@ -1,5 +1,6 @@
 //! The few moments that explain a broken promise. A click goes to one.
 
+use glassraft_component::component;
 use glassraft_run::check::Moment;
 use yew::prelude::*;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_share::backup::{Backup, Group, KeyRow, Usage};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! The page of a real cluster: what its members report, and a console.
 
 use glassraft_base::etcd_api::StatusResponse;
+use glassraft_component::component;
 use glassraft_run::{ClusterReport, MemberReport};
 use glassraft_world::SystemKind;
 use yew::prelude::*;

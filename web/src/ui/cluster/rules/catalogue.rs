@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

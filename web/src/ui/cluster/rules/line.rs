@@ -1,5 +1,6 @@
 //! The deciding rule in one line, wherever the panel has no room.
 
+use glassraft_component::component;
 use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Highlight, Verdict};
 use glassraft_lessons::scene::Picture;

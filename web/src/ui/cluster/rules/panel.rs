@@ -1,5 +1,6 @@
 //! The rule that has decided the shown step, with the other checks of that step.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

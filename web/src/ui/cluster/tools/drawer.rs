@@ -1,5 +1,6 @@
 //! *Console and tools*: the console below the picture, and the tabs above the panel.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

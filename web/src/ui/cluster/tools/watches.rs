@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{WatchCreateRequest, prefix_range_end};
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_component::component;
 use glassraft_run::{Frame, LeaseTimer};
 use yew::prelude::*;
 

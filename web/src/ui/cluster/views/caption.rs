@@ -1,5 +1,6 @@
 //! The sentence above the view.
 
+use glassraft_component::component;
 use glassraft_explanation::story::Rank;
 use glassraft_world::SystemKind;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! The clients of the nodes: what they are doing, and the mark that shows it.
 
 use glassraft_base::{NodeId, RequestId};
+use glassraft_component::component;
 use glassraft_explanation::narration::Subject;
 use glassraft_explanation::outcome::{Finding, RedisFate};
 use glassraft_explanation::stop::ReadResult;

@@ -47,6 +47,7 @@ pub(crate) use sequence::{OverviewLayout, marks_of_sequence, trace_columns, trac
 pub(crate) use text_width::text_em;
 
 use glassraft_base::etcd_api::Key;
+use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use glassraft_world::EventId;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! The view as HTML, for tests without a browser.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser::Size;

@@ -1,5 +1,6 @@
 //! The switch between the views. Above the chart of a lesson, it leads to the experiment's settings.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
@@ -52,8 +53,8 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
                 }
             </div>
             if props.is_offered {
-                <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next}
-                    onclick={on_next}>
+                <button type="button" class="next-picture" data-testid="next-picture" data-repeats="true" aria-label={to_next.clone()}
+                    title={to_next} onclick={on_next}>
                     <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={outline} /></svg>
                 </button>
             }

@@ -1,5 +1,6 @@
 //! All questions that fit the moment, by subject and with their keys.
 
+use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_world::SystemKind;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! Beside the outcome of a question, the buttons that ask it of the other systems.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! The first questions in the side panel, and the button that opens the dialog with all of them.
 
+use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use yew::prelude::*;
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_reasons::Answer;
 use yew::prelude::*;
 

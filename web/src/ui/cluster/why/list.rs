@@ -1,5 +1,6 @@
 //! The button *Why?*, and the dialog in which it lists the questions of the shown moment.
 
+use glassraft_component::component;
 use glassraft_reasons::{Answer, Status};
 use yew::prelude::*;
 

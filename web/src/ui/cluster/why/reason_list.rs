@@ -1,6 +1,7 @@
 //! The reasons of the nodes as a list, for the views and the columns that have no room for them.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_reasons::{Answer, Mark};
 use yew::prelude::*;
 

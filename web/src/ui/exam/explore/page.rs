@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Wording;
+use glassraft_component::component;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! The list from which the changed rules of a search are chosen.
 
+use glassraft_component::component;
 use glassraft_raft::{RuleChange, RuleChanges};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

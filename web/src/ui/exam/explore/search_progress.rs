@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use glassraft_base::Wording;
+use glassraft_component::component;
 use glassraft_explore::{Budget, Search, SearchProblem};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

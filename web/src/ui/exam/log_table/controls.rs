@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_logs::{MAX_ROWS, Table};
 use glassraft_raft::{PaperRule, RuleChange, Setting};
 use yew::prelude::*;
@@ -40,7 +41,7 @@ pub(super) fn sources(store: &Store) -> Html {
     html! {
         <>
             <Dropdown test_id="table-examples" label={log_table::examples()}>{ examples }</Dropdown>
-            <Button test_id="random-table" label={log_table::random()} onclick={random} />
+            <Button test_id="random-table" repeats=true label={log_table::random()} onclick={random} />
         </>
     }
 }
@@ -103,9 +104,9 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
                     </details>
                 </Dropdown>
             }
-            <button type="button" data-testid="add-row" disabled={draft.table().rows().len() == MAX_ROWS}
+            <button type="button" data-testid="add-row" data-repeats="true" disabled={draft.table().rows().len() == MAX_ROWS}
                 onclick={store.on_click(TableCommand::Edit(draft.table().with_node_added()))}>{ log_table::add_node() }</button>
-            <button type="button" data-testid="undo-table" disabled={!draft.can_undo()}
+            <button type="button" data-testid="undo-table" data-repeats="true" disabled={!draft.can_undo()}
                 onclick={store.on_click(TableCommand::Undo)}>
                 { log_table::undo() }
             </button>

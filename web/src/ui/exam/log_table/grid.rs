@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_logs::{Cell, Verdict};
 use yew::prelude::*;
 

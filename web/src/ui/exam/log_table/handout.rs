@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use gloo::events::EventListener;
 use gloo::utils::{body, window};
 use yew::prelude::*;

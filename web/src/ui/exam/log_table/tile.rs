@@ -1,5 +1,6 @@
 //! The table on the page *Exam practice*. It shares its text with the editor, and answers once that text is the user's.
 
+use glassraft_component::component;
 use glassraft_lessons::timing::Timing;
 use gloo::events::EventListener;
 use gloo::utils::document;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_practice::{Feedback, Question, Reason};
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! The layout of the practice.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;

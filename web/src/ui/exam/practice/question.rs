@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_practice::LessonForm;
 use yew::prelude::*;
 
@@ -44,13 +45,7 @@ pub(super) fn QuestionCard(props: &ExerciseProps) -> Html {
 fn buttons(store: &Store, exercise: &Exercise) -> Html {
     let button = |test_id: &'static str, label: &str, command: PracticeCommand, is_main: bool| {
         let is_idle = command == PracticeCommand::Check && exercise.answer().is_none();
-        let store = store.clone();
-        let onclick = Callback::from(move |event: MouseEvent| {
-            // The second half of a double click would hit the button that has taken this one's place.
-            if event.detail() <= 1 {
-                store.send(command.clone().into());
-            }
-        });
+        let onclick = store.on_click(command);
         html! {
             <button key={test_id} type="button" class={classes!(is_main.then_some("primary"))} data-testid={test_id}
                 disabled={is_idle} {onclick}>{ label }</button>

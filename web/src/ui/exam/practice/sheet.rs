@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_practice::{Kind, MAX_QUESTIONS, MAX_VARIANTS, Sheet, Variant};
 use gloo::utils::body;
 use wasm_bindgen_futures::spawn_local;

@@ -1,5 +1,6 @@
 //! All rules with their changes, and the lessons in which etcd breaks a rule.
 
+use glassraft_component::component;
 use glassraft_raft::RuleChange;
 use yew::prelude::*;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::harm::Harm;
 use yew::prelude::*;
 

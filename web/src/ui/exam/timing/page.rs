@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Wording;
+use glassraft_component::component;
 use glassraft_lessons::timing::{Names, Outcome, ParsedTiming, Step, Timing, ms};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::{Assignment, Identifier, MAX_STUDENT_CHARS, Work};
+use glassraft_component::component;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

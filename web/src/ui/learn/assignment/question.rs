@@ -1,5 +1,6 @@
 //! The card of a generated question. It shows neither feedback nor the question's id, which would give the answer away.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Exercise;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::Part;
+use glassraft_component::component;
 use glassraft_lessons::task::PreparedTask;
 use yew::prelude::*;
 

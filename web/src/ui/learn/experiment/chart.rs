@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_experiments::{Experiment, Kind};
 use web_sys::Element;
 use yew::prelude::*;

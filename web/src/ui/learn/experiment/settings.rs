@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_experiments::{Experiment, Kind, Knob, MAX_LINES, Preset, Start};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

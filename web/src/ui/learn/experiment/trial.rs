@@ -1,5 +1,6 @@
 //! The line above the run of a trial: what was measured, and the way back.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Screen;

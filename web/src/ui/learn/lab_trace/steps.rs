@@ -20,7 +20,7 @@ pub(super) fn steps(store: &Store, moment: &Moment, line: u32, width: f64) -> Ht
                 is_possible: bool| {
         html! {
             <button type="button" data-testid={test_id} aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
-                onclick={store.on_click(TraceCommand::Step(by))}>{ sign }</button>
+                data-repeats="true" onclick={store.on_click(TraceCommand::Step(by))}>{ sign }</button>
         }
     };
     let onchange = store.on(move |event: Event| {

@@ -1,5 +1,6 @@
 //! The end of the first chapter: what the learner now knows, and where to go next.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;

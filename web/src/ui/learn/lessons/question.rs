@@ -1,5 +1,6 @@
 //! The question of a step. The class answers before the run does.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_console::ConsoleEntry;
 use glassraft_lessons::scene::PlayedPart;
 use web_sys::Element;
@@ -271,7 +272,7 @@ fn buttons(
     html! {
         <div class="scene-buttons">
             if !is_bare {
-                <button type="button" data-testid="scene-back" onclick={store.on_click(SessionCommand::PreviousPause)}
+                <button type="button" data-testid="scene-back" data-repeats="true" onclick={store.on_click(SessionCommand::PreviousPause)}
                     disabled={is_at_start && scene.arrived}>{ texts::scenes::back() }</button>
             }
             if needs_guess {
@@ -281,7 +282,8 @@ fn buttons(
             if needs_guess && is_bare {
                 <button type="button" class="primary to-answers" data-testid="to-answers" aria-disabled="true" {onclick}>{ label }</button>
             } else {
-                <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()} {onclick}>
+                <button type="button" class="primary" data-testid="scene-next" data-repeats="true" aria-disabled={needs_guess.to_string()}
+                    {onclick}>
                     { label }
                     if let Some(title) = title { { " " }<small>{ title }</small> }
                     if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }

@@ -5,6 +5,7 @@ mod column;
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
 use glassraft_world::SystemKind;
 use gloo::events::EventListener;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_assignments::Points;
 use glassraft_assignments::homework::{Export, Filled, Policy, Results};
+use glassraft_component::component;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;

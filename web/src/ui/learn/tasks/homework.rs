@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::homework::Roster;
+use glassraft_component::component;
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use yew::prelude::*;
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use glassraft_assignments::homework::{Marking, Results, Roster};
 use glassraft_assignments::{Assignment, Gradebook, is_assignment};
+use glassraft_component::component;
 use glassraft_lessons::task::TaskSource;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::{Part, Work};
+use glassraft_component::component;
 use glassraft_lessons::scene::Text;
 use web_sys::Element;
 use yew::prelude::*;
@@ -157,24 +158,10 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
         _ => texts::tasks::another_hint(),
     };
     let is_idle = command.is_none();
-    let store = store.clone();
-    let onclick = move |event: MouseEvent| {
-        // A double click for the last hint must not give the solution away.
-        if let Some(learn) = command.clone()
-            && (shown < all || event.detail() <= 1)
-        {
-            store.send(learn.into());
-        }
-    };
-    // A key that is held down must not give the solution away either.
-    let onkeydown = |event: KeyboardEvent| {
-        if event.repeat() && event.key() == "Enter" {
-            event.prevent_default();
-        }
-    };
+    let onclick = command.map(|learn| store.on_click(learn));
     html! {
         if all > 0 {
-            <button type="button" data-testid={test_id} aria-disabled={is_idle.to_string()} {onclick} {onkeydown}>{ label }</button>
+            <button type="button" data-testid={test_id} aria-disabled={is_idle.to_string()} {onclick}>{ label }</button>
         }
     }
 }

@@ -10,6 +10,7 @@ mod timing;
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

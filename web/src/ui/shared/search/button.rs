@@ -1,5 +1,6 @@
 //! The button that opens the search.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;

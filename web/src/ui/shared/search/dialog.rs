@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use glassraft_component::component;
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 

@@ -5,6 +5,7 @@ mod rows;
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser::{self, ReadFile};

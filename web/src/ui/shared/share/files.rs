@@ -1,5 +1,6 @@
 //! The run as a file, and its events for other tools.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::ExportFormat;

@@ -1,5 +1,6 @@
 //! The link to what is shown: to copy, as a QR code, and for a frame in another page.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;

@@ -6,6 +6,7 @@ mod pictures;
 
 pub(crate) use pictures::save_as_svg;
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Screen;

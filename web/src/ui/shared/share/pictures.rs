@@ -1,5 +1,6 @@
 //! The view as a picture for slides and papers.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;

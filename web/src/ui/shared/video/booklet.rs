@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::lecture::{Content, Part, Vote};
 use glassraft_lessons::scene::{Scene, SceneSource};
 use wasm_bindgen_futures::spawn_local;

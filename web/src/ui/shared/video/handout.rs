@@ -1,5 +1,6 @@
 //! The part of *Share* that prints a lesson or a write.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::VideoSubject;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! The video as far as it is drawn, and a small picture of each step.
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -65,7 +66,7 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
         let is_present = present.is_some_and(|(last, _)| last == of);
         html! {
             <li key={of}>
-                <button type="button" data-testid="film-step" disabled={picture.is_none()}
+                <button type="button" data-testid="film-step" data-repeats="true" disabled={picture.is_none()}
                     aria-current={is_present.then_some("step")} {onclick}>
                     <Image {picture} />{ words::video::step(*system, name).text() }
                 </button>

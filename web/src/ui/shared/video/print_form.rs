@@ -1,5 +1,6 @@
 //! The preview of a handout, and the form that prints it.
 
+use glassraft_component::component;
 use gloo::utils::body;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

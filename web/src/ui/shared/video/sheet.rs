@@ -2,6 +2,7 @@
 //!
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::{Picture, PlayedScene};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -168,7 +169,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
         None
     };
     Content {
-        intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.nodes()).text() }</p> },
+        intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.cluster_size()).text() }</p> },
         opens: (1, steps[0].picture),
         steps,
         questions: question.into_iter().collect(),

@@ -1,5 +1,6 @@
 //! Buttons with a label.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -12,6 +13,9 @@ pub(crate) struct ButtonProps {
     /// Whether it is the dark button that leads on.
     #[prop_or_default]
     pub(crate) primary: bool,
+    /// Whether it is meant to be pressed in quick succession, so that both halves of a double click count.
+    #[prop_or_default]
+    pub(crate) repeats: bool,
     pub(crate) label: &'static str,
     pub(crate) onclick: Callback<MouseEvent>,
 }
@@ -20,7 +24,7 @@ pub(crate) struct ButtonProps {
 pub(crate) fn Button(props: &ButtonProps) -> Html {
     html! {
         <button type="button" class={props.primary.then_some("primary")} data-testid={props.test_id} title={props.title}
-            onclick={props.onclick.clone()}>
+            data-repeats={props.repeats.then_some("true")} onclick={props.onclick.clone()}>
             { props.label }
         </button>
     }

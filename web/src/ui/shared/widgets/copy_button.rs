@@ -1,5 +1,6 @@
 //! A button that copies a text.
 
+use glassraft_component::component;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! The layout of a destination: a headline above tiles.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::ManualPage;

@@ -1,5 +1,6 @@
 //! Modal dialogs.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser::{is_closed_by_user, use_modal};

@@ -1,11 +1,14 @@
 //! Menus that open below or above a button.
 
+use glassraft_component::component;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::browser;
+
+use super::escape::use_escape;
 
 /// What the arrow keys go through. Fields and sliders need these keys themselves.
 const BUTTONS: &str = "button:enabled, a[href]";
@@ -40,8 +43,9 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
             browser::focus_named(button);
         }
     };
+    let closing = close.clone();
+    use_escape(&place, *open, Callback::from(move |()| closing()));
     let onclick = {
-        let close = close.clone();
         let set = open.setter();
         Callback::from(move |event: MouseEvent| {
             let target = event.target_dyn_into::<Element>();
@@ -61,19 +65,15 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
             let is_on_button = event
                 .target_dyn_into::<Element>()
                 .is_some_and(|target| target.matches(BUTTONS) == Ok(true));
-            match event.key().as_str() {
-                "Escape" if *open => close(),
-                "ArrowDown" | "ArrowUp" if is_on_button => {
-                    event.prevent_default();
-                    open.set(true);
-                    let place = place.clone();
-                    let is_down = event.key() == "ArrowDown";
-                    // The panel has to be drawn before it can take the focus.
-                    Timeout::new(0, move || _ = focus_neighbour(&place, is_down)).forget();
-                }
-                _ => return,
+            if is_on_button && matches!(event.key().as_str(), "ArrowDown" | "ArrowUp") {
+                event.prevent_default();
+                event.stop_propagation();
+                open.set(true);
+                let place = place.clone();
+                let is_down = event.key() == "ArrowDown";
+                // The panel has to be drawn before it can take the focus.
+                Timeout::new(0, move || _ = focus_neighbour(&place, is_down)).forget();
             }
-            event.stop_propagation();
         })
     };
     let onfocusout = {

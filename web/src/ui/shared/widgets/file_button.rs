@@ -1,5 +1,6 @@
 //! Buttons that open a file.
 
+use glassraft_component::component;
 use gloo::file::callbacks::FileReader;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;

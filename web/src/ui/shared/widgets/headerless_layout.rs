@@ -1,5 +1,6 @@
 //! The layout of a screen without the header, for a projector or a frame in another page.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;

@@ -2,6 +2,9 @@
 
 use yew::prelude::*;
 
+/// The keys that only move through time or through the views, so that their buttons can be pressed in quick succession.
+const REPEATED_KEYS: [&str; 6] = ["ArrowLeft", "ArrowRight", " ", ",", "+", "-"];
+
 /// Keys by their names, and a few words.
 pub(crate) fn key_hint(names: &[&str], what: &str) -> Html {
     let keys = names.iter().map(|name| html! { <kbd>{ *name }</kbd> });
@@ -10,7 +13,10 @@ pub(crate) fn key_hint(names: &[&str], what: &str) -> Html {
 
 /// The hint for one key, as a button that presses it. `key` is its name in events.
 pub(crate) fn key_button(key: &'static str, name: &str, what: &str) -> Html {
+    let repeats = REPEATED_KEYS.contains(&key).then_some("true");
     html! {
-        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key}><kbd>{ name }</kbd>{ what }</button>
+        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key} data-repeats={repeats}>
+            <kbd>{ name }</kbd>{ what }
+        </button>
     }
 }

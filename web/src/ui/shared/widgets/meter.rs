@@ -1,5 +1,6 @@
 //! The meter of a majority: a box for each voter, and a bar after the box that makes the majority.
 
+use glassraft_component::component;
 use glassraft_explanation::narration::Tally;
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! Phrases as HTML.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! A text as a QR code, which the phones of a class read from the projector.
 
+use glassraft_component::component;
 use qrcodegen::{QrCode as Code, QrCodeEcc, QrSegment, Version};
 use yew::prelude::*;
 

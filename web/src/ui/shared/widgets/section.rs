@@ -1,5 +1,6 @@
 //! Sections of the tab *Faults* and of the dialog for sharing.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

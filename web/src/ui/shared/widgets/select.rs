@@ -1,5 +1,6 @@
 //! Selecting one of several options.
 
+use glassraft_component::component;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! What phones show: the view as a picture, and the texts. Phones need no simulation for that.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::{PlayedScene, Text};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;

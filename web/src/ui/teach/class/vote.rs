@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 

@@ -131,7 +131,7 @@ impl Next {
         };
         html! {
             <footer class="next">
-                <button type="button" class="primary" data-testid="speaker-next" data-key-of="ArrowRight">
+                <button type="button" class="primary" data-testid="speaker-next" data-repeats="true" data-key-of="ArrowRight">
                     <kbd>{ "→" }</kbd>{ label.text() }
                 </button>
                 <p data-testid="speaker-note">{ for note.as_ref().map(phrase_html) }</p>

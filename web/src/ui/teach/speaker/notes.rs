@@ -1,5 +1,6 @@
 //! What to say: at a step of a lesson, and without one.
 
+use glassraft_component::component;
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! What the speaker sees of a lecture: the notes on the current part, and what comes next.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Item;

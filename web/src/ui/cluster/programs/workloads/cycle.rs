@@ -1,5 +1,6 @@
 //! A cycle of transactions, with the key and the value that order each two.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store};

@@ -1,6 +1,7 @@
 //! The messages and latencies of the last test, beside the limits of the challenges 3d and 3e.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_maelstrom::figures::{Broadcast, Figure, Figures, Measure};
 use glassraft_world::Topology;
 use yew::prelude::*;

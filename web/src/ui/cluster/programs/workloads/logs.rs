@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::RequestId;
+use glassraft_component::component;
 use glassraft_maelstrom::kafka::{Log, Placed};
 use glassraft_world::promises::Promise;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! One request across all nodes. Each node has a row, below the row of the node that first told it of the request.
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_component::component;
 use glassraft_run::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
 use glassraft_world::EventId;
 use yew::prelude::*;

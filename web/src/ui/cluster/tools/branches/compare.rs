@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_run::{Branch, BranchId, NodeComparison};
 use glassraft_world::SystemKind;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! The trace hash of the shown branch.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_branches, use_store, use_view};

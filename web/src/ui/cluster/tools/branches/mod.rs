@@ -6,6 +6,7 @@ mod lanes;
 
 pub(crate) use hash::Hash;
 
+use glassraft_component::component;
 use glassraft_run::{Branch, BranchId, MAX_NAME_CHARS};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -8,6 +8,7 @@ mod status;
 use std::rc::Rc;
 
 use glassraft_base::stdio::{OutputLine, StdStream};
+use glassraft_component::component;
 use glassraft_console::{ConsoleEntry, EntryId};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

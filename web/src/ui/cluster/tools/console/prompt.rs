@@ -1,6 +1,7 @@
 //! The prompt.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_console::EntryId;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -154,7 +155,6 @@ impl Typing<'_> {
             "ArrowUp" => self.recall(recalled, 1),
             "ArrowDown" => self.recall(recalled, -1),
             "Tab" if !event.shift_key() => return self.complete(),
-            "Escape" => browser::blur(),
             _ => return false,
         }
         true

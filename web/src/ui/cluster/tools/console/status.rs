@@ -1,6 +1,7 @@
 //! The condition or command that the run waits for.
 
 use glassraft_base::{NodeId, shorten};
+use glassraft_component::component;
 use glassraft_run::{SEARCH_LIMIT_US, StepKind};
 use yew::prelude::*;
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{KeyValue, Version};
 use glassraft_base::kubernetes::{self, Head};
+use glassraft_component::component;
 use glassraft_run::{Keyspace, NodeFrame};
 use glassraft_world::SystemKind;
 use yew::prelude::*;

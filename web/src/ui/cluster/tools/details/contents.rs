@@ -1,6 +1,7 @@
 //! What the nodes of another system than etcd hold: each fact with its value on every node.
 
 use glassraft_base::{Contents, NodeId};
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::DisplayState;

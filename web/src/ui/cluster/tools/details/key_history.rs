@@ -2,6 +2,7 @@
 
 use glassraft_base::etcd_api::Key;
 use glassraft_base::{Micros, NodeId, kubernetes};
+use glassraft_component::component;
 use glassraft_run::{Frame, KeyVersion, NodeFrame};
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Role;
+use glassraft_component::component;
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_run::{LinkOverrides, NodeFrame};
 use glassraft_world::SystemKind;

@@ -1,5 +1,6 @@
 //! What the programs of students have written to standard error. A click goes to its moment.
 
+use glassraft_component::component;
 use glassraft_maelstrom::{HINT, NO_SUCH_NODE};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! The promises of the system, which are checked in every run.
 
+use glassraft_component::component;
 use glassraft_world::promises::Promise;
 use yew::prelude::*;
 

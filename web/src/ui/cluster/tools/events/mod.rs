@@ -3,6 +3,7 @@
 mod detail;
 mod filters;
 
+use glassraft_component::component;
 use glassraft_run::{EventClass, EventFilter};
 use yew::prelude::*;
 

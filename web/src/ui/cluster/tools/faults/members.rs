@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, MembershipChange, newcomer};
 use glassraft_run::Frame;
 use yew::prelude::*;

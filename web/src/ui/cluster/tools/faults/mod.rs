@@ -5,6 +5,7 @@ mod console_files;
 mod members;
 mod partitions;
 
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

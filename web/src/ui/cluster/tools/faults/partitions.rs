@@ -1,5 +1,6 @@
 //! Partitions: common ones, and any groups.
 
+use glassraft_component::component;
 use glassraft_console::presets::PartitionPreset;
 use glassraft_world::Action;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
 //! The dialog for going to an event or a time.
 
+use glassraft_component::component;
 use glassraft_console::EventOrTime;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
 use wasm_bindgen::JsCast;
@@ -81,7 +82,7 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
         }
     };
     let leave_filter = |event: KeyboardEvent| {
-        if ["Enter", "Escape"].contains(&&*event.key()) {
+        if event.key() == "Enter" {
             blur();
         }
     };

@@ -1,5 +1,6 @@
 //! A value in a catalog, with the entry that has written it.
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::texts;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_lessons::sides::move_node;
 use glassraft_world::Action;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;

@@ -1,5 +1,6 @@
 //! The log of a node, from its first entry at the top, and the frame around the row that the caption is about.
 
+use glassraft_component::component;
 use web_sys::Element;
 use yew::prelude::*;
 

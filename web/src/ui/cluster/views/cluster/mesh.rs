@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_component::component;
 use glassraft_explanation::narration::has_terms;
 use glassraft_maelstrom::figures::Broadcast;
 use glassraft_maelstrom::line::MessageLine;

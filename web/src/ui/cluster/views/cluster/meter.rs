@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_component::component;
 use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_lessons::sides::{SideVoters, Sides};
 use glassraft_run::Frame;
 use glassraft_world::SystemKind;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_run::KeyIndex;
 use glassraft_world::EventId;
 use yew::prelude::*;

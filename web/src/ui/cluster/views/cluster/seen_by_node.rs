@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_component::component;
 use glassraft_explanation::knowledge::{Knowledge, Peer};
 use glassraft_lessons::visible_data::CaptionFocus;
 use glassraft_run::{Frame, KeyIndex};

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! The badge at the start of a row: the shape of the node's role, and its election timer. A click crashes or restarts it.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{use_store, use_view};

@@ -22,6 +22,7 @@ mod table;
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId};
+use glassraft_component::component;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, PeerProgress};
 use yew::prelude::*;

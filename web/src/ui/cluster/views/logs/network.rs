@@ -1,6 +1,7 @@
 //! The network: the sides of a partition before the badges, and cut links and messages in the lane after them.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_lessons::sides::SideVoters;
 use glassraft_run::LostMessage;
 use glassraft_world::{EventId, LossReason, Packet};

@@ -4,6 +4,7 @@ mod layout;
 mod token;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_explanation::roles::DiagramRole;
 use glassraft_world::SystemKind;
 use yew::prelude::*;

@@ -1,6 +1,7 @@
 //! A node in the Roles view. It travels along the arrow that it takes, and a click crashes or restarts it.
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_lessons::sides::{SideVoters, Sides};
 use glassraft_run::Frame;
 use glassraft_world::EventId;

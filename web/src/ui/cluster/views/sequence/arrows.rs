@@ -1,5 +1,6 @@
 //! The arrows, and the other events that a keyboard can reach and a screen reader tells.
 
+use glassraft_component::component;
 use glassraft_world::EventId;
 use yew::prelude::*;
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_component::component;
 use glassraft_explanation::narration::recent_keys;
 use glassraft_explanation::sequence::Party;
 use glassraft_world::SystemKind;

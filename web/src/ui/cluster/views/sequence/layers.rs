@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_component::component;
 use glassraft_explanation::sequence::Party;
 use glassraft_run::NodeState;
 use yew::prelude::*;

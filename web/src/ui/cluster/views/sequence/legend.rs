@@ -1,6 +1,7 @@
 //! The legend, which explains what is visible, as far as it has room. The help lists all marks.
 
 use glassraft_base::Role;
+use glassraft_component::component;
 use glassraft_run::NodeState;
 use glassraft_world::SystemKind;
 use yew::prelude::*;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_component::component;
 use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_component::component;
 use glassraft_run::{Asked, Told};
 use yew::prelude::*;
 

@@ -1,5 +1,6 @@
 //! Draws a message as an arrow. A request is filled, and a reply is hollow.
 
+use glassraft_component::component;
 use glassraft_world::EventId;
 use yew::prelude::*;
 

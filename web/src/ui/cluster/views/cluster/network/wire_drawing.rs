@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::{LinkFault, MenuTarget};

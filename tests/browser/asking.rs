@@ -165,3 +165,20 @@ fn sweep_the_menu_of_a_node_shows_all_its_items_in_small_windows() -> Result<()>
         Ok(())
     })
 }
+
+#[test]
+fn a_removed_member_is_neither_counted_nor_sent_to() -> Result<()> {
+    with_page("removed-member", "#nodes=4&seed=7", |page| {
+        let follower = page.leader_after(0)?.id % 4 + 1;
+        page.wait_for_text("run-menu", "4 nodes")?;
+        page.choose("ask-node", &follower.to_string())?;
+        page.click(&format!("more-{follower}"))?;
+        page.click("menu-member-false")?;
+        page.wait_for_text("run-menu", "3 nodes")?;
+        page.wait_for(
+            "the form to return to the leader",
+            "document.querySelector('[data-testid=ask-node]').value === '0'",
+        )?;
+        page.wait_for_attribute("try-put", "aria-disabled", "false")
+    })
+}

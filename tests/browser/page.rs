@@ -64,10 +64,15 @@ pub(crate) fn with_page(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    run(Some(&dist()), Clock::Owned, test, |page| {
+    with_empty_window(test, |page| {
         page.open(fragment)?;
         body(page)
     })
+}
+
+/// Like [`with_page`], for a test that prepares its window before it opens the page.
+pub(crate) fn with_empty_window(test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
+    run(Some(&dist()), Clock::Owned, test, body)
 }
 
 /// The folder of the built page, which by default is that of `cargo run`.
@@ -605,16 +610,23 @@ impl Page {
             .collect()
     }
 
-    fn wait_until_ready(&self) -> Result<()> {
+    /// Waits until the app has replaced the start screen.
+    pub(crate) fn wait_until_shown(&self) -> Result<()> {
         self.wait_for(
             "the page to be ready",
             "document.querySelector('[data-testid=\"app\"][data-ready=\"true\"]') !== null",
-        )?;
+        )
+        .map(drop)
+    }
+
+    fn wait_until_ready(&self) -> Result<()> {
+        self.wait_until_shown()?;
         // A class needs time to follow, a test does not.
         self.set_pace(FASTEST)
     }
 
-    fn check_browser_console(&self) -> Result<()> {
+    /// Fails if the browser's console has got an error since the last check.
+    pub(crate) fn check_browser_console(&self) -> Result<()> {
         let log = self.session().take_log()?;
         let errors: Vec<_> = log.iter().filter(|entry| entry.level == "SEVERE").collect();
         if !errors.is_empty() {

@@ -96,6 +96,11 @@ impl Session {
         self.post("/refresh", &json!({})).map(drop)
     }
 
+    /// Goes `back` or `forward` in the window's history.
+    pub fn travel(&self, direction: &str) -> Result<()> {
+        self.post(&format!("/{direction}"), &json!({})).map(drop)
+    }
+
     /// Runs the body of an async function in the page, and returns its result.
     pub fn run(&self, body: &str, args: &[Value]) -> Result<Value> {
         let script = format!("return (async function () {{ {body} }}).apply(null, arguments)");

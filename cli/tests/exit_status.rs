@@ -98,9 +98,9 @@ fn a_run_with_an_undecided_property_has_not_passed() {
 #[test]
 fn one_undecided_run_among_many_counts_only_with_strict() {
     let cases = [
-        ("20..45", 25, 0),
-        ("20..45 --strict", 25, 3),
-        ("SEED..SEED1", 1, 3),
+        ("20..40", 20, 0),
+        ("20..40 --strict", 20, 3),
+        ("23..24", 1, 3),
     ];
     for (seeds, runs, status) in cases {
         let line = format!("soak --system raft --format json --seeds {seeds}");

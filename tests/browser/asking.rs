@@ -171,7 +171,7 @@ fn a_removed_member_is_neither_counted_nor_sent_to() -> Result<()> {
     with_page("removed-member", "#nodes=4&seed=7", |page| {
         let follower = page.leader_after(0)?.id % 4 + 1;
         page.wait_for_text("run-menu", "4 nodes")?;
-        page.choose("ask-node", &follower.to_string())?;
+        page.choose("ask-node", follower)?;
         page.click(&format!("more-{follower}"))?;
         page.click("menu-member-false")?;
         page.wait_for_text("run-menu", "3 nodes")?;

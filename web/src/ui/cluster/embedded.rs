@@ -62,7 +62,8 @@ fn Buttons() -> Html {
     html! {
         <>
             <Button test_id="back" repeats=true label={texts::scenes::back()} onclick={store.on_click(back)} />
-            <button type="button" class="primary" data-testid="play" data-repeats="true" data-playing={playing.to_string()} onclick={toggle}>
+            <button type="button" class="primary" data-testid="play" data-repeats="true"
+                data-playing={playing.to_string()} onclick={toggle}>
                 { if playing { texts::playback::pause() } else { texts::playback::play() } }
             </button>
             <Button test_id="next" repeats=true label={texts::scenes::next()} onclick={store.on_click(next)} />

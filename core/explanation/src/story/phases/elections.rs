@@ -65,17 +65,7 @@ impl Elections {
             StoryEvent::Stood(_) | StoryEvent::Polled if !has_quorum(frame, news.node) => {
                 let is_only_story =
                     with_quorum(frame).is_empty() || last_stage == Some(Stage::Rest);
-                let outdates_caption = matches!(news.story_event, StoryEvent::Stood(_))
-                    && begun
-                        .back()
-                        .is_some_and(|last| tells_candidacy(trace, last, news.node));
-                if is_only_story {
-                    offer
-                } else if outdates_caption {
-                    Some(offer?.saying(Content::StandsInVain(news.node)))
-                } else {
-                    None
-                }
+                offer.filter(|_| is_only_story)
             }
             StoryEvent::Stood(_)
             | StoryEvent::Voted(_)
@@ -207,12 +197,19 @@ impl Elections {
     }
 }
 
-/// Whether the caption of a phase says that this node starts an election.
-fn tells_candidacy(trace: &Trace, phase: &Phase, node: NodeId) -> bool {
-    let event = phase.event.and_then(|id| trace.get(id));
-    phase.stage == Stage::Candidate
-        && phase.content == Content::Stop
-        && event.is_some_and(|it| it.node() == node)
+/// What it offers that `node` stands for election in the next event after a frame, if it cannot win and the `last` phase tells its
+/// previous candidacy. The story lists only the first of such candidacies, but the caption must not go on naming an old term.
+pub(super) fn repeated_candidacy(
+    trace: &Trace,
+    node: NodeId,
+    last: &Phase,
+    before: &Frame,
+) -> Option<Offer> {
+    let told = trace.get(last.event?)?;
+    let is_repeated =
+        (last.stage, &last.content, told.node()) == (Stage::Candidate, &Content::Stop, node);
+    let offer = Offer::new(Stage::Candidate, Rank::Detail, EventId(before.events));
+    (is_repeated && !has_quorum(before, node)).then(|| offer.saying(Content::StandsInVain(node)))
 }
 
 /// The other nodes that have voted for a candidate in a term.

@@ -7,7 +7,7 @@ use glassraft_base::{Micros, RequestId};
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 
-use super::elections::Elections;
+use super::elections::{Elections, repeated_candidacy};
 use super::phase::{Content, Phase, Rank};
 use super::replication::Replication;
 use super::series::Series;
@@ -132,6 +132,13 @@ impl Phases {
                     !matches!(inner, NodeEvent::TimerReset { .. } | NodeEvent::TimedOut(_));
             }
             _ => {}
+        }
+        if let (Fact::Stood { .. }, Some(last)) = (fact, self.begun.back())
+            && self.system.has_raft_log()
+            && before.changed_rules().is_empty()
+        {
+            self.offers
+                .extend(repeated_candidacy(trace, event.node(), last, before));
         }
         for (node, milestone) in notable(event, before) {
             self.offers

@@ -135,6 +135,7 @@ fn the_commands_of_one_pause_are_undone_one_by_one_in_a_link() {
     }
     let opened = Session::open(first.recording().clone(), Some(first.playback.shown()));
     let mut session = opened.expect("it was recorded");
+    session.origin.hand_over_after(first.origin.prepared());
     send(&mut session, |_| Ok(()));
     for (kind, before) in steps.into_iter().rev() {
         assert_eq!(session.undoable(), Some(kind));
@@ -218,7 +219,11 @@ fn each_question_shows_a_moment_with_a_caption() {
             store.ask_still(question);
             let shown = &store.view().throttled;
             assert!(shown.caption.is_some(), "{system:?}: {question:?}");
-            assert_eq!(shown.undoable, Some(Undoable::Question));
+            let kind = match question {
+                WhatIf::AddNode => Undoable::Members,
+                _ => Undoable::Question,
+            };
+            assert_eq!(shown.undoable, Some(kind));
         }
     }
 }

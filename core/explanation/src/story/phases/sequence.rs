@@ -133,7 +133,9 @@ impl Phases {
             }
             _ => {}
         }
-        if let (Fact::Stood { .. }, Some(last)) = (fact, self.begun.back())
+        // While an outcome is awaited, a phase of rest has no caption, so that of the phase before it is still shown.
+        if let Fact::Stood { .. } = fact
+            && let Some(last) = self.begun.iter().rfind(|own| own.stage != Stage::Rest)
             && self.system.has_raft_log()
             && before.changed_rules().is_empty()
         {

@@ -38,7 +38,7 @@ impl VisitMut for EarlyReturns {
     fn visit_expr_mut(&mut self, expression: &mut Expr) {
         match expression {
             Expr::Return(early) => {
-                early.expr = early.expr.as_deref().map(handed_to_yew).map(Box::new)
+                early.expr = early.expr.as_deref().map(handed_to_yew).map(Box::new);
             }
             // A `return` in one of these leaves only the closure or the block.
             Expr::Closure(_) | Expr::Async(_) => {}

@@ -150,7 +150,7 @@ impl Originals {
             );
         }
         children.for_each(&mut |list, element| {
-            set_once(&self.children, element.unchecked_ref(), &list)
+            set_once(&self.children, element.unchecked_ref(), &list);
         });
         for change in changes {
             let Some(target) = change.target() else {

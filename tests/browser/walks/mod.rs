@@ -176,6 +176,14 @@ fn check_response(page: &Page) -> Result<()> {
     const SEARCH: &str = "search-dialog";
     let has_search =
         || Ok::<_, anyhow::Error>(look(page, 1)?.open.iter().any(|name| name == SEARCH));
+    // While a `select` shows its list, the browser keeps all keys from the page.
+    if page
+        .session()
+        .eval("!!document.querySelector('select:open')")?
+        == true
+    {
+        press(page, "Escape")?;
+    }
     if !has_search()? {
         press(page, "Control+k")?;
         ensure!(has_search()?, "the app does not respond to Ctrl-K");

@@ -6,7 +6,7 @@
   const CONTROLS = 'button, a[href], input, select, textarea, summary, [tabindex="0"], [role=button], [role=option]';
   const FIELDS = 'textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file])';
   // What opens over the page or in place of the caption, and so must close by Escape.
-  const OPENED = 'dialog[open], .dropdown-panel, .menu, .view-prompt, .hand, .answer-buttons, .notice, '
+  const OPENED = 'select:open, dialog[open], .dropdown-panel, .menu, .view-prompt, .hand, .answer-buttons, .notice, '
     + '[data-testid=mark-card], [data-testid=futures], [data-testid=no-return][aria-expanded=true], [data-testid=blank]';
   // How many targets are compared to find one that the walk has rarely visited.
   const CANDIDATES = 3;

@@ -105,3 +105,17 @@ fn the_single_file_searches_and_does_without_the_manual() -> Result<()> {
         },
     )
 }
+
+#[test]
+fn escape_closes_the_search_after_the_focus_has_left_it_while_a_command_runs() -> Result<()> {
+    with_page("search-without-focus", "", |page| {
+        page.leader_after(0)?;
+        page.click("step-write")?;
+        page.click("search")?;
+        page.wait_for_attribute("search-dialog", "data-open", "true")?;
+        page.session().run("document.activeElement.blur()", &[])?;
+        press(page, "Escape")?;
+        page.wait_for_attribute("search-dialog", "data-open", "false")?;
+        page.wait_for_text("client", "waiting").map(drop)
+    })
+}

@@ -59,12 +59,21 @@ pub(crate) enum KeyAction {
     LeaveField,
 }
 
+/// The Tab key can take the focus out of a modal dialog, but the keys are still meant for that dialog.
+fn within_modal_dialog(target: Element) -> Element {
+    match gloo::utils::document().query_selector("dialog:modal") {
+        Ok(Some(dialog)) if target.tag_name() == "BODY" => dialog,
+        _ => target,
+    }
+}
+
 /// The action of a key; `None` leaves the key to the browser.
 pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyAction> {
     let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
     let target = event
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok())
+        .map(within_modal_dialog)
         .filter(|target| !is_in_closed_dialog(target, &store.view()));
     let is_in = |selector: &str| {
         target

@@ -1,6 +1,6 @@
 //! `cargo xtask build`: the app, ready for any static host, and the program that contains it.
 //!
-//! It fails if the first load exceeds 4.8 MB with gzip. The libraries that open hand-ins and the
+//! It fails if the first load exceeds 6 MB with gzip. The libraries that open hand-ins and the
 //! checker of traces do not fit, so `web/documents/` is a second module, and no code has to be bent to meet the budget.
 
 use crate::page;

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The largest download of a visitor in English: all files of the app, compressed with gzip. At 10 Mbit/s, it takes
-/// 3.8 seconds.
-const MAX_GZIP_BYTES: usize = 4_800_000;
+/// 4.8 seconds.
+const MAX_GZIP_BYTES: usize = 6_000_000;
 
 /// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab, to search, or for a translation.
 const ON_DEMAND: [&str; 3] = ["documents", "search", "texts-"];

@@ -144,7 +144,7 @@ fn presenting_needs_no_keyboard_and_keeps_the_size_of_the_picture() -> Result<()
 }
 
 #[test]
-fn sweep_the_menu_of_a_node_shows_all_its_items_in_small_windows() -> Result<()> {
+fn the_arrow_keys_bring_each_item_of_a_menu_into_sight_in_small_windows() -> Result<()> {
     with_page("whole-menu", WRITTEN, |page| {
         page.leader_after(0)?;
         for (width, height) in [(1280, 720), (844, 390), (360, 480)] {
@@ -155,11 +155,18 @@ fn sweep_the_menu_of_a_node_shows_all_its_items_in_small_windows() -> Result<()>
             tab_to(page, "node-3")?;
             press(page, "Shift+Enter")?;
             wait_for_focus(page, "menu-crash")?;
-            let are_free = "[...document.querySelectorAll('[role=menuitem]')].every(item => {
-                const { right, bottom } = item.getBoundingClientRect();
-                return item === document.elementFromPoint(right - 8, bottom - 4);
-            })";
-            page.wait_for(&format!("all items at {width}×{height}"), are_free)?;
+            let is_free = "(() => {
+                const item = document.activeElement, { right, bottom } = item.getBoundingClientRect();
+                return item.matches('.menu-items button') && item === document.elementFromPoint(right - 8, bottom - 4);
+            })()";
+            let items = page
+                .session()
+                .eval("document.querySelectorAll('.menu-items button').length")?;
+            for item in 0..items.as_u64().unwrap_or(0) {
+                page.wait_for(&format!("item {item} at {width}×{height}"), is_free)?;
+                press(page, "ArrowDown")?;
+            }
+            wait_for_focus(page, "menu-crash")?;
             press(page, "Escape")?;
         }
         Ok(())

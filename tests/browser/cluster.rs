@@ -58,7 +58,7 @@ fn a_value_spreads_from_catalog_to_catalog() -> Result<()> {
             if seen == expected {
                 break;
             }
-            page.click("next-step")?;
+            page.click("step")?;
             page.two_frames()?;
         }
         ensure!(seen == expected, "{seen:?}");
@@ -169,7 +169,7 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
 fn a_node_says_what_a_click_does() -> Result<()> {
     with_page("click-action", START, |page| {
         page.leader_after(0)?;
-        let visible = "[...document.querySelectorAll('[data-testid=\"node-1\"] text')]
+        let visible = "['.name', '.node-details text'].flatMap(part => [...document.querySelectorAll(`[data-testid=head-1] ${part}`)])
             .filter(text => getComputedStyle(text).display !== 'none').map(text => text.textContent).join(' ')";
         let label = "document.querySelector('[data-testid=\"node-1\"]').ariaLabel";
         let is_in_label = format!("{label}.startsWith({visible})");
@@ -208,7 +208,7 @@ fn the_menu_of_a_message_begins_with_its_contents() -> Result<()> {
             "the menu",
             "document.querySelector('[data-testid=menu]')?.innerText.replace(/\\s+/g, ' ')",
         )?;
-        let expected = "AppendEntries n5 → n1 term 1 prevLogIndex 1 prevLogTerm 1 entries #2 leaderCommit 1 Deliver now";
+        let expected = "Message AppendEntries n5 → n1 term 1 prevLogIndex 1 prevLogTerm 1 entries #2 leaderCommit 1 Deliver now";
         ensure!(
             menu.as_str().is_some_and(|text| text.starts_with(expected)),
             "{menu}"

@@ -17,7 +17,7 @@ const MOUSE: Pointer = ["mousePressed", "mouseMoved", "mouseReleased"];
 const FINGER: Pointer = ["touchStart", "touchMove", "touchEnd"];
 
 /// A place that is far from all nodes.
-const AWAY: &str = "[data-column='3'] .card-edge";
+const AWAY: &str = "[data-column='3'] .card-paper";
 
 fn node(number: u8) -> String {
     format!("[data-testid='node-{number}'] .body")
@@ -78,7 +78,7 @@ fn a_node_lands_where_it_is_dropped_and_the_sides_stay() -> Result<()> {
             ),
             (
                 1,
-                "[data-column='5'] .card-edge".to_owned(),
+                "[data-column='5'] .card-paper".to_owned(),
                 "cut n1 off",
                 "2 false,345 true,1 false",
             ),
@@ -104,7 +104,7 @@ fn dragging_nodes_partitions_and_heals_the_network() -> Result<()> {
                 page.click("present")?;
                 page.wait_for(
                     "the projector",
-                    "!!document.querySelector('.presenting .card-edge')",
+                    "!!document.querySelector('.presenting .card-paper')",
                 )?;
                 page.two_frames()?;
             }
@@ -134,7 +134,7 @@ fn a_dragged_node_shows_its_role_again_once_the_pointer_has_left() -> Result<()>
         point(page, MOUSE[2], AWAY)?;
         point(page, MOUSE[1], &node(4))?;
         press(page, "ArrowRight")?;
-        let hint = "document.querySelector('[data-testid=node-2] .click-action')";
+        let hint = "document.querySelector('[data-testid=head-2] .click-action')";
         page.wait_for(
             "no hint",
             &format!("getComputedStyle({hint}).display === 'none'"),
@@ -156,11 +156,12 @@ fn a_tapped_node_shows_its_state_instead_of_what_a_click_does() -> Result<()> {
         point(page, FINGER[0], &node(2))?;
         point(page, FINGER[2], &node(2))?;
         page.wait_until_crashed(2, true)?;
-        let hint = "document.querySelector('[data-testid=node-2]:hover .click-action')";
-        page.wait_for("the hovered node", &format!("!!{hint}"))?;
-        let display = page
-            .session()
-            .eval(&format!("getComputedStyle({hint}).display"))?;
+        let hint =
+            "document.querySelector('[data-testid=node-2]:hover ~ .head-texts .click-action')";
+        let display = page.wait_for(
+            "the hovered node",
+            &format!("{hint} && getComputedStyle({hint}).display"),
+        )?;
         ensure!(display == "none", "the hint covers the node's state");
         Ok(())
     })
@@ -197,7 +198,7 @@ fn a_task_can_forbid_dragging() -> Result<()> {
         "drag-forbidden",
         "#task=a-term-without-a-leader&picture=cluster",
         |page| {
-            page.wait_for("the task", "!!document.querySelector('[data-testid=task]') && !!document.querySelector('.picture .card-edge')")?;
+            page.wait_for("the task", "!!document.querySelector('[data-testid=task]') && !!document.querySelector('.picture .card-paper')")?;
             drag(page, MOUSE, 2, AWAY, "does not allow")?;
             point(page, MOUSE[2], AWAY)?;
             expect_sides(page, "")

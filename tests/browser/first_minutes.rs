@@ -26,7 +26,7 @@ const CUT_TEXTS: &str = "(() => {
     return [...panel.querySelectorAll('h2, p, button, .standing li')].filter(it => it.offsetHeight && isCut(it)).map(it => it.textContent);
 })()";
 
-/// Whether the line of the current step can be read without scrolling, either in the story or beside the button for the next step.
+/// Whether the line of the current step can be read without scrolling, either in the story or in the first row of the panel.
 const SHOWS_CURRENT_STEP: &str = "(() => {
     const end = document.querySelector('.playback').getBoundingClientRect().top;
     const lines = [...document.querySelectorAll('.story [aria-current=step]')];
@@ -48,7 +48,7 @@ fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
             resize(page, view)?;
             page.wait_for_text("catalogs", "/shelf/2heidi")?;
             page.click("step-write")?;
-            wait_for_focus(page, "next-step")?;
+            wait_for_focus(page, "step")?;
             page.wait_for_text("story-so-far", "Writing emma on shelf 5")?;
             while page.count("story-end")? == 0 {
                 ensure!(page.count("standing")? == 0);
@@ -65,11 +65,15 @@ fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
             page.wait_for_text("standing-requests", "emma on shelf 5 via n")?;
             ensure!(page.count("story-so-far")? == 0);
             ensure_nothing_is_cut(page)?;
-            wait_for_focus(page, "play-on")?;
+            wait_for_focus(page, "step")?;
+            page.wait_for(
+                "a dark Play",
+                "document.querySelector('[data-testid=play]').matches('.primary')",
+            )?;
             page.click("to-story")?;
             page.wait_for_text("story-so-far", "is committed")?;
             page.click("to-standing")?;
-            page.click("play-on")?;
+            page.click("play")?;
             page.wait_for_attribute("play", "data-playing", "true")
         })
         .context(view.name)?;
@@ -185,7 +189,7 @@ fn on_a_phone_the_picture_keeps_two_fifths_of_the_height_throughout_the_first_ch
 {
     let has_room = "(() => {
         const box = name => document.querySelector(`[data-testid=${name}]`).getBoundingClientRect();
-        const roles = [...document.querySelectorAll('svg:not(.without-roles) .node')];
+        const roles = [...document.querySelectorAll('svg:not(.without-roles) .card-head')];
         return box('picture').height >= 0.4 * innerHeight && box('scene-back').bottom <= innerHeight
             && roles.every(node => node.querySelector('.detail:not(.of-term)'));
     })()";

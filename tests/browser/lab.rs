@@ -272,7 +272,9 @@ fn a_menu_can_be_used_by_keyboard() -> Result<()> {
             "a paused node",
             "document.querySelector('[data-testid=\"node-2\"]').dataset.role === 'paused'",
         )?;
-        open_menu(page, 2)?;
+        crate::keyboard::tab_to(page, "node-2")?;
+        crate::keyboard::press(page, "Shift+Enter")?;
+        crate::keyboard::wait_for_focus(page, "menu-resume")?;
         press("Escape")?;
         page.wait_for(
             "no menu",

@@ -38,7 +38,7 @@ fn resting_the_pointer_explains_a_mark_and_a_click_still_crashes_a_node() -> Res
         let leader = page.leader_after(0)?.id;
         ensure!(page.count("mark-card")? == 0);
         for (selector, id) in [
-            (".applied", "applied"),
+            (".value .source text", "source"),
             (".welcome [data-mark=raft]", "raft"),
             (".node.leader .name", "leader"),
         ] {
@@ -74,7 +74,7 @@ fn the_keyboard_reaches_the_explanation_of_every_mark_on_a_small_first_screen() 
             press(page, "ArrowRight")?;
             page.two_frames()?;
         }
-        for id in "raft leader follower term timer messages log index entry no-op applied catalog key value timeline election".split(' ') {
+        for id in "raft leader follower term timer messages log index entry no-op client catalog key value timeline election".split(' ') {
             ensure!(seen.iter().any(|known| known == id), "{id} is not in {seen:?}");
         }
         press(page, "Enter")?;

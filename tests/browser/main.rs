@@ -58,6 +58,7 @@ mod rows;
 mod rules;
 mod scenes;
 mod search;
+mod selection;
 mod sequence;
 mod serving;
 mod sessions;

@@ -386,13 +386,18 @@ impl Page {
             // WebDriver would click on the bars at the bottom of a narrow window.
             if (innerWidth <= 1000 && element?.getBoundingClientRect().bottom > innerHeight - 130) element.scrollIntoView({ block: 'nearest' });
             return [!!element?.closest('.drawer[hidden], .playback.folded'),
-                element?.closest('.dropdown-panel[hidden]')?.previousElementSibling.dataset.testid]";
+                element?.closest('.dropdown-panel[hidden]')?.previousElementSibling.dataset.testid,
+                !!element?.closest('.menu details:not([open])')]";
         let holders = self.session().run(script, &[json!(selector)])?;
         if holders[0] == true {
             self.open_console()?;
         }
         if let Some(menu) = holders[1].as_str() {
             self.open_menu(menu)?;
+        }
+        if holders[2] == true {
+            self.session()
+                .click(&format!("details:has({selector}) > summary"))?;
         }
         self.session().click(&selector)
     }

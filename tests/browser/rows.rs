@@ -37,7 +37,9 @@ fn each_screen_has_its_rows_even_in_a_partition() -> Result<()> {
             wait_for_rows(page, 6, 3, 15)?;
             page.click("present")?;
             resize(page, room("projector", 1280, 720))?;
-            wait_for_rows(page, 4, 3, 20)?;
+            wait_for_rows(page, 6, 3, 17)?;
+            resize(page, room("large projector", 1920, 1080))?;
+            wait_for_rows(page, 6, 3, 26)?;
             page.click("stop-presenting")?;
         }
         Ok(())
@@ -76,12 +78,12 @@ fn small_screens_invite_the_first_crash_and_step_without_scrolling() -> Result<(
                     "picture",
                     "play",
                     "step-back",
-                    "next-step",
+                    "step",
                     "timeline",
                 ],
             )
             .context(view.name)?;
-            page.wait_for_text(&format!("node-{}", leader.id), "term 1")?;
+            page.wait_for_text(&format!("head-{}", leader.id), "term 1")?;
         }
         Ok(())
     })
@@ -97,11 +99,11 @@ fn the_buttons_of_the_panel_stay_in_their_places_during_an_election() -> Result<
         pause(page)?;
         press(page, &leader.id.to_string())?;
         page.wait_until_crashed(leader.id, true)?;
-        let places = "['restore-never-back-up', 'variables', 'more-questions', 'next-step']
+        let places = "['restore-never-back-up', 'variables', 'more-questions', 'step']
             .map(name => document.querySelector(`[data-testid=${name}]`).getBoundingClientRect().top)";
         let first = page.session().eval(places)?;
         for step in 0..8 {
-            page.click(if step == 4 { "variables" } else { "next-step" })?;
+            page.click(if step == 4 { "variables" } else { "step" })?;
             page.two_frames()?;
             ensure!(page.session().eval(places)? == first, "step {step}");
         }

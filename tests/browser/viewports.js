@@ -3,7 +3,7 @@
 const all = selector => [...document.querySelectorAll(selector)];
 const id = name => `[data-testid="${name}"]`;
 const one = name => document.querySelector(id(name));
-const NAMES = '[data-testid^="node-"] g > g:first-child > text';
+const NAMES = '[data-testid^="node-"] > .name';
 // The longest wait for the page. It is less than the browser's limit for a script.
 const LIMIT_MS = 20000;
 const box = it => it.getBoundingClientRect();
@@ -131,7 +131,7 @@ function typing() {
 // Values of four letters are whole, and no word in flight covers the name of a node or what a leader counts.
 function crowded() {
   const words = all('[data-testid^="message-"] text').filter(it => it.textContent.length > 4);
-  const below = all('[data-testid^="node-"] text, [data-testid^="front-"] text');
+  const below = all('[data-testid^="head-"] text, [data-testid^="front-"] text');
   return [
     ...unless(all('[data-value]').every(it => !/^.….$/.test(it.dataset.value)), 'a value is cut'),
     ...unless(words.every(word => below.every(it => !overlap(box(word), box(it)))), 'a message covers a text'),

@@ -47,7 +47,7 @@ fn tap(page: &Page, selector: &str) -> Result<()> {
 fn a_click_on_an_entry_gives_each_reason_and_a_repair_that_can_be_undone() -> Result<()> {
     with_page("why-entry", STUCK, |page| {
         page.wait_until_crashed(3, true)?;
-        let places = "JSON.stringify([...document.querySelectorAll('.node, .chip, .wire')].map(it => it.getBBox().y + it.getCTM().f))";
+        let places = "JSON.stringify([...document.querySelectorAll('.node, .chip .box, .wire')].map(it => it.getBBox().y + it.getCTM().f))";
         let before = page.session().eval(places)?;
         page.session().click(ENTRY)?;
         wait_for_answer(page, "Entry 3 is not committed")?;

@@ -70,7 +70,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
                         wrong.push(format!("{at}: “{}” has {} px", text(drawn), font_px(drawn)));
                     }
                 }
-                for node in inside(html.root_element(), ".node") {
+                for node in inside(html.root_element(), ".card-head") {
                     if hides_roles
                         && (has(node, ".crown")
                             || texts(node, ".detail")
@@ -93,7 +93,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
 
 #[test]
 fn an_election_has_no_catalogs_and_its_distant_nodes_have_marked_links() {
-    assert!(projected("an-election", 2, ".card-edge").is_empty());
+    assert!(projected("an-election", 2, ".card-paper").is_empty());
     assert_eq!(projected("an-election", 2, ".wire").len(), 4);
     assert_eq!(projected("an-election", 2, ".wire.changed").len(), 2);
 }
@@ -188,7 +188,7 @@ fn luminance(colour: &str) -> f64 {
 fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
     let colours = |name: &str| {
         between(
-            include_str!("../../web/style/base.css"),
+            include_str!("../../web/style/scales.css"),
             &format!("{name}: light-dark("),
             ')',
         )
@@ -197,19 +197,21 @@ fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
     // Grey stands for an unknown term.
     let mut used: BTreeSet<&str> = colours("--term-0").collect();
     for term in 9..=16 {
-        let rule = format!("\n.term-{} .box {{ fill: var(", term % 8);
-        let fills = colours(between(
+        let rule = between(
             include_str!("../../web/style/figures.css"),
-            &rule,
-            ')',
-        ));
-        for (fill, ink) in fills.zip(colours("--on-term")) {
-            let ratio = (luminance(fill) + 0.05) / (luminance(ink) + 0.05);
-            assert!(
-                ratio.max(1.0 / ratio) >= 4.5,
-                "term {term}: {ink} on {fill}"
-            );
-            assert!(used.insert(fill), "term {term} shares {fill}");
+            &format!("\n.term-{} {{", term % 8),
+            '}',
+        );
+        for (variable, letters) in [("--term-tint", "--on-term"), ("--term-ink", "--on-message")] {
+            let fills = colours(between(rule, &format!("{variable}: var("), ')'));
+            for (fill, ink) in fills.zip(colours(letters)) {
+                let ratio = (luminance(fill) + 0.05) / (luminance(ink) + 0.05);
+                assert!(
+                    ratio.max(1.0 / ratio) >= 4.5,
+                    "term {term}: {ink} on {fill}"
+                );
+                assert!(used.insert(fill), "term {term} shares {fill}");
+            }
         }
     }
 }

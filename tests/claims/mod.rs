@@ -74,6 +74,7 @@ mod requests;
 mod roles;
 mod rows;
 mod rules;
+mod selection;
 mod sentences;
 mod sequence;
 mod squeezed;

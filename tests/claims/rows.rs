@@ -61,7 +61,11 @@ fn shown(store: &Store, screen: Screen, selector: &str) -> Vec<String> {
 
 #[test]
 fn the_oldest_entries_are_folded_first_and_only_when_the_rows_run_out() {
-    for (keys, rows) in [("x", "1 2 3 4"), ("xyz", "1 2 3 4"), ("xyzx", "1–2 3 4 5")] {
+    for (keys, rows) in [
+        ("x", "1 2 3 4 5 6"),
+        ("xyzxy", "1 2 3 4 5 6"),
+        ("xyzxyz", "1–2 3 4 5 6 7"),
+    ] {
         assert_eq!(
             shown(&store_after(&writes("n1", keys)), SCREENS[1], ".index text").join(" "),
             rows
@@ -83,8 +87,30 @@ fn what_a_node_has_missed_is_folded_apart_from_what_all_have() {
             &format!("[data-column='{node}'] .log-line text:not(.term)"),
         )
     };
-    assert_eq!(log(1), ["3 entries", "38 entries", "x←39", "x←40"]);
+    assert_eq!(
+        log(1),
+        ["3 entries", "36 entries", "x←37", "x←38", "x←39", "x←40"]
+    );
     assert_eq!(log(5), ["3 entries"]);
+}
+
+#[test]
+fn a_key_is_whole_or_left_out_and_a_long_one_leaves_the_others_alone() {
+    let store = store_after(
+        "etcdctl put /shelf/2 heidi\netcdctl put /library/floor2/fiction dune\netcdctl put /shelf/3 momo",
+    );
+    let log = |screen| {
+        shown(
+            &store,
+            screen,
+            "[data-column='1'] .log-line text:not(.term)",
+        )
+    };
+    assert_eq!(
+        log(SCREENS[1]),
+        ["no-op", "/shelf/2←heidi", "dune", "/shelf/3←momo"]
+    );
+    assert_eq!(log(SCREENS[2]), ["no-op", "heidi", "dune", "momo"]);
 }
 
 #[test]
@@ -207,5 +233,8 @@ fn a_leader_backs_up_in_plain_words_beside_the_rejected_row() {
             && caption.ends_with("entry 2."),
         "{caption}"
     );
-    assert_eq!(shown(&store, SCREENS[1], "[data-subject='6']").len(), 1);
+    assert_eq!(
+        shown(&store, SCREENS[1], ".subject-row[data-beside='6']").len(),
+        1
+    );
 }

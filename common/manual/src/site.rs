@@ -50,10 +50,7 @@ impl Manual {
             let page = forwarding_page(root, moved, &chapters);
             files.insert(moved.old.address(), page.into_bytes());
         }
-        // The first rule of the app's styles has its colours and fonts.
-        let base = read(root, "web/style/base.css")?;
-        let colours = base.split_inclusive("}\n").next().unwrap_or_default();
-        let styles = colours.to_owned() + &read(root, "common/manual/manual.css")?;
+        let styles = read(root, "web/style/scales.css")? + &read(root, "common/manual/manual.css")?;
         for (address, text) in [
             (WHOLE, whole(root, &chapters, &mut links)?),
             ("manual.css", styles),

@@ -26,6 +26,16 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         }
         result.map_err(|error| format!("the client of {}: {error}", node.node))?;
     }
+    for idle in rendered.read(".idle-client") {
+        let name = texts(idle, "text").concat();
+        let mut exchanges = rendered.frame.exchanges().iter();
+        let is_idle =
+            exchanges.all(|own| own.told != Told::Waiting) && rendered.peek(".client").is_empty();
+        ensure(
+            is_idle && ["client", "reader"].contains(&name.as_str()),
+            || format!("the {name} is drawn as if it had asked nothing"),
+        )?;
+    }
     Ok(())
 }
 

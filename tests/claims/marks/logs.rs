@@ -119,7 +119,7 @@ fn check_cell(
     })
 }
 
-/// The mark stands in the row of the last applied entry.
+/// The mark stands in the row of the last applied entry, but only while a committed entry waits to be applied.
 fn check_applied(
     column: ElementRef<'_>,
     cells: &[ElementRef<'_>],
@@ -130,7 +130,8 @@ fn check_applied(
     let row = rows
         .iter()
         .position(|own| own.contains(&node.applied_index().min(node.last_index())));
-    let expected = if node.role().is_some() && has(column, ".askable") {
+    let lags = node.applied_index() < node.commit.min(node.last_index());
+    let expected = if lags && node.role().is_some() && has(column, ".askable") {
         row
     } else {
         None
@@ -193,6 +194,14 @@ fn check_entry(
             format!("“{mark}” is {is_so}, but shown as {is_shown}")
         })?;
     }
+    let key = texts(cell, ".written-key")
+        .into_iter()
+        .next()
+        .unwrap_or_default();
+    let is_whole = Subject::of_entry(entry)
+        .written_key()
+        .is_none_or(|own| own.starts_with(key.as_bytes()) || !key.contains('…'));
+    ensure(is_whole, || format!("the key “{key}” is cut"))?;
     let number = texts(cell, ".term").concat();
     let shown = text(cell);
     let value = shown.strip_prefix(&number).unwrap_or(&shown).trim();

@@ -12,7 +12,7 @@ use super::element::{attribute, ensure, has, has_class, inside, texts};
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
-    let shown = rendered.read(".node");
+    let shown = rendered.read(".card-head");
     ensure(shown.len() == rendered.frame.nodes.len(), || {
         format!("{} nodes are shown", shown.len())
     })?;
@@ -68,6 +68,11 @@ fn check_shape(
             "the shape of a candidate",
             has(element, ".body.candidate, .body.pre-candidate"),
             is_candidate,
+        ),
+        (
+            "a golden head",
+            has_class(element, "leader"),
+            role.is_some() && node.state == NodeState::Up(Role::Leader),
         ),
         (
             "the shape of a crashed node",
@@ -142,6 +147,12 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
             )
         })?;
     }
+    let has_colour = |term: &ElementRef<'_>| {
+        node.term == 0 || has_class(*term, &format!("term-{}", node.term % 8))
+    };
+    ensure(inside(element, ".of-term").iter().all(has_colour), || {
+        "its term has another colour".to_owned()
+    })?;
     // No other word stands in place of the term.
     let has_term = details.iter().any(|detail| is_term(detail, node));
     let is_redis = node
@@ -267,9 +278,9 @@ fn check_spoken(
     node: &NodeFrame,
 ) -> Result<(), String> {
     let frame = rendered.frame;
-    let spoken = attribute(element, "aria-label");
+    let spoken = attribute(inside(element, ".node")[0], "aria-label");
     let wrong = |what: &str| Err(format!("{what} is wrong in “{spoken}”"));
-    let lines = inside(element, ".name, .detail");
+    let lines = [inside(element, ".name"), inside(element, ".detail")].concat();
     let visible: Vec<String> = lines.into_iter().map(super::element::text).collect();
     if !spoken.starts_with(&visible.join(" ")) {
         return wrong("the beginning");

@@ -27,7 +27,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
 
 /// An arc is as long as the part of the timer that has passed.
 fn check_timers(rendered: &Rendered<'_>) -> Result<(), String> {
-    let nodes = rendered.read(".node");
+    let nodes = rendered.read(".card-head");
     for timer in rendered.read(".timer") {
         let parent = timer.parent().and_then(scraper::ElementRef::wrap);
         let place = parent
@@ -164,11 +164,7 @@ fn check_footer(rendered: &Rendered<'_>) -> Result<(), String> {
             "The catalogs are empty." => total == 0,
             "more keys under Enlarge" => shown < total,
             _ if count.contains("Kubernetes") => rendered.frame.has_kubernetes(),
-            _ if count.starts_with("each node's value")
-                || count.starts_with(&format!("{total} key")) =>
-            {
-                shown == total
-            }
+            _ if count.starts_with(&format!("{total} key")) => shown == total,
             _ => {
                 count == format!("{shown} of {total} keys shown")
                     || count == format!("{shown}/{total}")

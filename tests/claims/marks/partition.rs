@@ -13,7 +13,7 @@ use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     let frame = rendered.frame;
-    let nodes = rendered.read(".node");
+    let nodes = rendered.read(".card-head");
     let sides = rendered.read("[data-testid='side']");
     let mut members: Vec<Vec<NodeId>> = sides.iter().map(|side| members(*side, &nodes)).collect();
     // The boxes overlap on a node that reaches both sides.

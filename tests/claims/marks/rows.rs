@@ -1,4 +1,4 @@
-//! The rows of the logs: their indexes, what is never folded, and the frame around the subject of the caption.
+//! The rows of the logs: their indexes, what is never folded, and the emphasis on the subject of the caption.
 
 use std::ops::RangeInclusive;
 
@@ -78,15 +78,23 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     check_subject(rendered)
 }
 
-/// The entry of a stop has the only frame, and the catalogs show the key that it writes or that a client reads.
+/// Only the entry of a stop stands out, and the catalogs show the key that it writes or that a client reads.
 fn check_subject(rendered: &Rendered<'_>) -> Result<(), String> {
-    let framed = Vec::from_iter(
+    let mut framed = Vec::from_iter(
         rendered
             .peek(".subject-row")
             .into_iter()
-            .map(|it| attribute(it, "data-subject")),
+            .map(|it| attribute(it, "data-beside")),
     );
-    ensure(framed.len() <= 1, || format!("{framed:?} have frames"))?;
+    // A phone has an index beside each of its rows of nodes.
+    framed.dedup();
+    ensure(framed.len() <= 1, || format!("{framed:?} stand out"))?;
+    for entry in rendered.peek(".chip.subject") {
+        let index = attribute(entry, "data-index");
+        ensure(framed == [index], || {
+            format!("entry {index} stands out, but the index {framed:?}")
+        })?;
+    }
     if rendered.frame.has_kubernetes() {
         return Ok(());
     }
@@ -96,7 +104,7 @@ fn check_subject(rendered: &Rendered<'_>) -> Result<(), String> {
     let mut keys = Vec::new();
     if let Some(Meter::Entry(entry)) = &stop.meter {
         ensure(framed == [entry.index().to_string()], || {
-            format!("the frame is at {framed:?}, not at {}", entry.index())
+            format!("the emphasis is at {framed:?}, not at {}", entry.index())
         })?;
         keys.extend(Subject::of_entry(entry).written_key().map(<[u8]>::to_vec));
     }

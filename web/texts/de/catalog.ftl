@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = der Wert jedes Knotens und der Eintrag, der ihn geschrieben hat
 
-# about-briefly = each node's values
-about-briefly = die Werte jedes Knotens
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = { $shown } von { $total } Schlüsseln sichtbar
@@ -45,6 +41,3 @@ help = Präsentation: Kataloge vergrößern / blättern
 #    *[other] { $keys } keys
 # }
 keys = { $keys } Schlüssel
-
-# tap = tap a value to read or change it
-tap = Wert antippen: lesen oder ändern

@@ -190,8 +190,8 @@ client-forms = Client, Clients
 # node-menu = A node's menu
 node-menu = Menü eines Knotens
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = Hinter den drei Punkten kannst du einen Knoten zum Beispiel pausieren oder isolieren.
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = Ein Klick auf die drei Punkte zeigt den Zustand eines Knotens und was du sonst mit ihm tun kannst, etwa ihn anhalten oder abschneiden.
 
 # messages = Wires and messages
 messages = Leitungen und Nachrichten
@@ -400,17 +400,17 @@ snapshot-about = Ein Snapshot ist ein gespeicherter Katalog, der den Anfang eine
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = Snapshot, Snapshots
 
-# subject = Framed entry
-subject = Eingerahmter Eintrag
+# subject = Highlighted entry
+subject = Hervorgehobener Eintrag
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = Ein Rahmen markiert die Einträge, von denen der Text handelt oder die ein Knoten vergleicht.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = Der Eintrag, von dem der Text handelt, hat einen fetten Index und eine kräftige Farbe, sofern er nicht gestrichelt ist. Ein Rahmen markiert die Einträge, die ein Knoten vergleicht.
 
 # applied = Last applied entry
 applied = Zuletzt angewendeter Eintrag
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = Der kleine Pfeil markiert den letzten Eintrag, dessen Änderung dieser Knoten in seinem Katalog vorgenommen hat. In Raft heißt das, einen committeten Eintrag anzuwenden.
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = Solange committete Einträge warten, markiert ein kleiner Pfeil den letzten Eintrag, dessen Änderung dieser Knoten in seinem Katalog vorgenommen hat. In Raft heißt das, einen committeten Eintrag anzuwenden.
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = Der kleine Pfeil markiert den letzten committeten Eintrag, dessen Änderung dieser Server in seinem Katalog vorgenommen hat.
@@ -442,8 +442,8 @@ value-about = Ein Wert ist das, was unter einem Schlüssel gespeichert ist, etwa
 # source = Where a value comes from
 source = Herkunft eines Werts
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = Diese Marke hat die Farbe des Eintrags, der den Wert geschrieben hat. Wo Platz ist, nennt sie auch seine Nummer, etwa #2.
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = Eine Nummer wie #2 nennt den Eintrag im Log, der den Wert geschrieben hat.
 
 # newest = Newest value
 newest = Neuester Wert
@@ -472,8 +472,8 @@ lease-forms = Lease, Leases
 # timeline = Timeline
 timeline = Zeitleiste
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = Die Zeitleiste zeigt in simulierten Sekunden, wer den Cluster geführt hat, und die rote Linie ist der Moment, den du siehst. Klick oder zieh darauf, um in der Zeit zurückzugehen.
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = Die Zeitleiste zeigt in simulierten Sekunden, wer den Cluster geführt hat, und die senkrechte Linie ist der Moment, den du siehst. Klick oder zieh darauf, um in der Zeit zurückzugehen.
 
 # election = Election
 election = Wahl

@@ -19,6 +19,42 @@ message = Nachricht
 # nothing = No actions available
 nothing = Keine Aktion möglich
 
+# network = Network
+network = Netzwerk
+
+# machine = Disk and clock
+machine = Platte und Uhr
+
+# membership = Membership and settings
+membership = Mitgliedschaft und Einstellungen
+
+# known-leader = Known leader
+known-leader = Bekannter Leader
+
+# voted-for = Voted for
+voted-for = Gestimmt für
+
+# nobody = nobody
+nobody = niemand
+
+# on-disk = On disk
+on-disk = Auf der Platte
+
+# committed = Committed
+committed = Committet
+
+# applied = Applied
+applied = Angewendet
+
+# up-to = up to entry { $index }
+up-to = bis Eintrag { $index }
+
+# no-entry = no entry
+no-entry = kein Eintrag
+
+# timer = Election timer
+timer = Election-Timer
+
 # crash = Crash
 crash = Absturz
 

@@ -4,9 +4,6 @@ title = Das Ergebnis
 # skip = Skip to the outcome
 skip = Zum Ergebnis springen
 
-# skip-short = Skip
-skip-short = Ende
-
 # skip-key = outcome
 skip-key = Ergebnis
 

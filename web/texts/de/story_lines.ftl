@@ -396,12 +396,6 @@ unanswered = Der Client erhält keine Antwort
 # end = This is the end of the story.
 end = Hier endet der Ablauf.
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = Hier endet der Ablauf. Die Leertaste spielt weiter.
-
-# play-on = Play on
-play-on = Weiter abspielen
-
 # rafts-rule = Raft's rule
 rafts-rule = Die Regel von Raft
 

@@ -42,6 +42,3 @@ run-until-done-hint = Abspielen, bis alle Befehle fertig sind, und dann anhalten
 
 # paused = The run is paused.
 paused = Der Lauf ist angehalten.
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = Der Lauf ist angehalten. Die Leertaste spielt weiter, → macht einen Schritt.

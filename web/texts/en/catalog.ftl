@@ -1,8 +1,5 @@
 # The catalogs in the Cluster view.
 
-about = each node's value for each key, and the entry that wrote it
-tap = tap a value to read or change it
-about-briefly = each node's values
 some-keys = { $shown } of { $total } keys shown
 out-of-sight = more keys under Enlarge
 differing = { $keys }; the nodes differ on { $differing }

@@ -73,7 +73,7 @@ client = Client
 client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
 client-forms = client, clients
 node-menu = A node's menu
-node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
 
 ## Between the nodes
 
@@ -149,10 +149,10 @@ folded-about = Several entries are folded into one box to save room.
 snapshot = Snapshot
 snapshot-about = A snapshot is a saved catalog that replaces the start of a log, so that the log does not grow for ever.
 snapshot-forms = snapshot, snapshots
-subject = Framed entry
-subject-about = A frame marks the entries that the text is about, or that a node is comparing.
+subject = Highlighted entry
+subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
 applied = Last applied entry
-applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-forms = apply, applies, applied
 
@@ -166,7 +166,7 @@ key-about = A key is the name under which a value is stored, such as the shelf /
 value = Value
 value-about = A value is what is stored under a key, such as the book title dune. Click it to read, replace or delete it at this node.
 source = Where a value comes from
-source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
+source-about = A number such as #2 names the log entry that wrote the value.
 newest = Newest value
 newest-about = This node already has the newest value, which some other nodes still lack.
 stale = Stale value
@@ -179,7 +179,7 @@ lease-forms = lease, leases
 ## The timeline
 
 timeline = Timeline
-timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
 election = Election
 election-about = In an election, a node asks the others to make it their leader. The timeline shows elections in purple, and other times without a leader in grey.
 election-forms = election, elections, elect, elects, elected

@@ -10,6 +10,22 @@ message = Message
 
 nothing = No actions available
 
+# The sections of a node's menu
+network = Network
+machine = Disk and clock
+membership = Membership and settings
+
+# The state of a node
+known-leader = Known leader
+voted-for = Voted for
+nobody = nobody
+on-disk = On disk
+committed = Committed
+applied = Applied
+up-to = up to entry { $index }
+no-entry = no entry
+timer = Election timer
+
 # Nodes
 crash = Crash
 restart = Restart

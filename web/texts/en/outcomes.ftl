@@ -2,7 +2,6 @@
 
 title = The outcome
 skip = Skip to the outcome
-skip-short = Skip
 skip-key = outcome
 
 # Who leads.

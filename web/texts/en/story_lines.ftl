@@ -166,7 +166,5 @@ newer = { $value }, not { $newer }
 timed-out = { $nodes }'s timer runs out first
 unanswered = The client gets no answer
 end = This is the end of the story.
-end-on-projector = This is the end of the story. The space bar plays on.
-play-on = Play on
 rafts-rule = Raft's rule
 details = Details

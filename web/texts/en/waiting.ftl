@@ -21,4 +21,3 @@ command-paused = Paused while “{ $command }” is waiting on { $node }. Press 
 run-until-done = Run until done
 run-until-done-hint = Run until all commands have finished, then pause
 paused = The run is paused.
-paused-on-projector = The run is paused. The space bar plays on, and → takes a step.

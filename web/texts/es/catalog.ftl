@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = el valor de cada nodo y la entrada que lo escribió
 
-# about-briefly = each node's values
-about-briefly = los valores de cada nodo
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = se ven { $shown } de { $total } claves
@@ -48,6 +44,3 @@ keys = { $keys ->
     [one] 1 clave
    *[other] { $keys } claves
 }
-
-# tap = tap a value to read or change it
-tap = toca un valor para leer o cambiar

@@ -190,8 +190,8 @@ client-forms = cliente, clientes
 # node-menu = A node's menu
 node-menu = Menú de un nodo
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = Los tres puntos abren más acciones sobre un nodo, como pausarlo o aislarlo.
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = Un clic en los tres puntos muestra el estado de un nodo y más cosas que puedes hacer con él, como pausarlo o aislarlo.
 
 # messages = Wires and messages
 messages = Cables y mensajes
@@ -400,17 +400,17 @@ snapshot-about = Un snapshot es un catálogo guardado que sustituye el principio
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Framed entry
-subject = Entrada enmarcada
+# subject = Highlighted entry
+subject = Entrada destacada
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = Un marco señala las entradas de las que habla el texto o que un nodo está comparando.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = La entrada de la que habla el texto tiene el índice en negrita y un color intenso, salvo que su borde sea discontinuo. Un marco señala las entradas que un nodo está comparando.
 
 # applied = Last applied entry
 applied = Última entrada aplicada
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = La flechita marca la última entrada cuyo cambio ha hecho este nodo en su catálogo. En Raft, eso se llama aplicar una entrada confirmada.
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = Mientras haya entradas confirmadas en espera, una flechita marca la última entrada cuyo cambio ha hecho este nodo en su catálogo. En Raft, eso se llama aplicar una entrada confirmada.
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = La flechita marca la última entrada confirmada cuyo cambio ha hecho este servidor en su catálogo.
@@ -442,8 +442,8 @@ value-about = Un valor es lo que se guarda en una clave, como el título dune. H
 # source = Where a value comes from
 source = Origen de un valor
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = Esta marca tiene el color de la entrada que escribió el valor. Si cabe, también da su número, como #2.
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = Un número como #2 indica la entrada que escribió el valor.
 
 # newest = Newest value
 newest = Valor más reciente
@@ -472,8 +472,8 @@ lease-forms = lease, leases
 # timeline = Timeline
 timeline = Línea de tiempo
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = La línea de tiempo muestra quién ha liderado el clúster, en segundos simulados, y la raya roja es el momento que ves. Haz clic o arrastra sobre ella para volver atrás.
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = La línea de tiempo muestra quién ha liderado el clúster, en segundos simulados, y la raya vertical es el momento que ves. Haz clic o arrastra sobre ella para volver atrás.
 
 # election = Election
 election = Elección

@@ -19,6 +19,42 @@ message = Mensaje
 # nothing = No actions available
 nothing = No hay acciones disponibles
 
+# network = Network
+network = Red
+
+# machine = Disk and clock
+machine = Disco y reloj
+
+# membership = Membership and settings
+membership = Miembros y ajustes
+
+# known-leader = Known leader
+known-leader = Líder conocido
+
+# voted-for = Voted for
+voted-for = Votó por
+
+# nobody = nobody
+nobody = nadie
+
+# on-disk = On disk
+on-disk = En disco
+
+# committed = Committed
+committed = Confirmado
+
+# applied = Applied
+applied = Aplicado
+
+# up-to = up to entry { $index }
+up-to = hasta la entrada { $index }
+
+# no-entry = no entry
+no-entry = ninguna entrada
+
+# timer = Election timer
+timer = Temporizador de elección
+
 # crash = Crash
 crash = Tumbar
 

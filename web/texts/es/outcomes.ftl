@@ -4,9 +4,6 @@ title = El resultado
 # skip = Skip to the outcome
 skip = Saltar al resultado
 
-# skip-short = Skip
-skip-short = Saltar
-
 # skip-key = outcome
 skip-key = resultado
 

@@ -396,12 +396,6 @@ unanswered = El cliente se queda sin respuesta
 # end = This is the end of the story.
 end = Aquí termina la historia.
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = Aquí termina la historia. La barra espaciadora reanuda.
-
-# play-on = Play on
-play-on = Reanudar
-
 # rafts-rule = Raft's rule
 rafts-rule = La regla de Raft
 

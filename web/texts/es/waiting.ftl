@@ -42,6 +42,3 @@ run-until-done-hint = Ejecutar hasta que terminen todos los comandos y después 
 
 # paused = The run is paused.
 paused = La ejecución está en pausa.
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = La ejecución está en pausa. La barra espaciadora reanuda y → avanza un paso.

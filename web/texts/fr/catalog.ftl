@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = la valeur de chaque nœud et l’entrée qui l’a écrite
 
-# about-briefly = each node's values
-about-briefly = les valeurs de chaque nœud
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = clés visibles : { $shown } sur { $total }
@@ -48,6 +44,3 @@ keys = { $keys ->
     [one] { $keys } clé
    *[other] { $keys } clés
 }
-
-# tap = tap a value to read or change it
-tap = touchez une valeur : lire ou modifier

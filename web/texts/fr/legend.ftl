@@ -190,8 +190,8 @@ client-forms = client, clients
 # node-menu = A node's menu
 node-menu = Menu d’un nœud
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = Les trois points offrent d’autres actions sur un nœud, comme le mettre en pause ou l’isoler.
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = Un clic sur les trois points affiche l’état d’un nœud et d’autres actions, comme le suspendre ou l’isoler.
 
 # messages = Wires and messages
 messages = Fils et messages
@@ -400,17 +400,17 @@ snapshot-about = Un snapshot est un catalogue enregistré qui remplace le début
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Framed entry
-subject = Entrée encadrée
+# subject = Highlighted entry
+subject = Entrée mise en évidence
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = Un cadre signale les entrées dont parle le texte, ou qu’un nœud compare.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = L’entrée dont parle le texte a un index en gras et une couleur vive, sauf si elle est en pointillés. Un cadre signale les entrées qu’un nœud compare.
 
 # applied = Last applied entry
 applied = Dernière entrée appliquée
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = La petite flèche signale la dernière entrée dont ce nœud a reporté la modification dans son catalogue. Dans Raft, cela s’appelle appliquer une entrée validée.
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = Tant que des entrées validées attendent, une petite flèche signale la dernière entrée dont ce nœud a reporté la modification dans son catalogue. Dans Raft, cela s’appelle appliquer une entrée validée.
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = La petite flèche signale la dernière entrée validée dont ce serveur a reporté la modification dans son catalogue.
@@ -442,8 +442,8 @@ value-about = Une valeur est ce qui est stocké sous une clé, comme le titre du
 # source = Where a value comes from
 source = Origine d’une valeur
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = Cette marque a la couleur de l’entrée qui a écrit la valeur. Si la place le permet, elle donne aussi son numéro, par exemple #2.
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = Un numéro comme #2 désigne l’entrée qui a écrit la valeur.
 
 # newest = Newest value
 newest = Valeur la plus récente
@@ -472,8 +472,8 @@ lease-forms = bail, baux
 # timeline = Timeline
 timeline = Chronologie
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = La chronologie montre qui a dirigé le cluster, en secondes simulées, et la ligne rouge est l’instant affiché. Cliquez ou glissez dessus pour remonter le temps.
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = La chronologie montre qui a dirigé le cluster, en secondes simulées, et la ligne verticale est l’instant affiché. Cliquez ou glissez dessus pour remonter le temps.
 
 # election = Election
 election = Élection

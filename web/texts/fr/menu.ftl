@@ -19,6 +19,42 @@ message = Message
 # nothing = No actions available
 nothing = Aucune action disponible
 
+# network = Network
+network = Réseau
+
+# machine = Disk and clock
+machine = Disque et horloge
+
+# membership = Membership and settings
+membership = Membres et réglages
+
+# known-leader = Known leader
+known-leader = Leader connu
+
+# voted-for = Voted for
+voted-for = A voté pour
+
+# nobody = nobody
+nobody = personne
+
+# on-disk = On disk
+on-disk = Sur disque
+
+# committed = Committed
+committed = Validé
+
+# applied = Applied
+applied = Appliqué
+
+# up-to = up to entry { $index }
+up-to = jusqu’à l’entrée { $index }
+
+# no-entry = no entry
+no-entry = aucune entrée
+
+# timer = Election timer
+timer = Minuteur d’élection
+
 # crash = Crash
 crash = Mettre en panne
 

@@ -4,9 +4,6 @@ title = Le résultat
 # skip = Skip to the outcome
 skip = Passer au résultat
 
-# skip-short = Skip
-skip-short = Passer
-
 # skip-key = outcome
 skip-key = résultat
 

@@ -396,12 +396,6 @@ unanswered = Le client ne reçoit pas de réponse
 # end = This is the end of the story.
 end = Le récit s’arrête ici.
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = Le récit s’arrête ici. La barre d’espace reprend la lecture.
-
-# play-on = Play on
-play-on = Reprendre la lecture
-
 # rafts-rule = Raft's rule
 rafts-rule = La règle de Raft
 

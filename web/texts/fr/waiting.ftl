@@ -42,6 +42,3 @@ run-until-done-hint = Exécuter jusqu’à la fin de toutes les commandes, puis 
 
 # paused = The run is paused.
 paused = L’exécution est en pause.
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = L’exécution est en pause. La barre d’espace reprend la lecture, et → avance d’un pas.

@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = 各ノードの値と、それを書き込んだエントリ
 
-# about-briefly = each node's values
-about-briefly = 各ノードの値
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = { $total }キー中{ $shown }件を表示
@@ -45,6 +41,3 @@ help = 発表中：カタログを拡大 / スクロール
 #    *[other] { $keys } keys
 # }
 keys = { $keys }キー
-
-# tap = tap a value to read or change it
-tap = 値をタップして読み書き

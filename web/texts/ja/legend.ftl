@@ -190,8 +190,8 @@ client-forms = クライアント
 # node-menu = A node's menu
 node-menu = ノードのメニュー
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = 3つの点から、一時停止や孤立などの操作を選べます。
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = 3つの点をクリックすると、ノードの状態と、一時停止や切り離しなどの操作が表示されます。
 
 # messages = Wires and messages
 messages = 配線とメッセージ
@@ -400,17 +400,17 @@ snapshot-about = スナップショットは保存したカタログで、ログ
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = スナップショット
 
-# subject = Framed entry
-subject = 枠付きのエントリ
+# subject = Highlighted entry
+subject = 強調されたエントリ
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = 枠は、説明の対象や、ノードが比較中のエントリを示します。
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = 説明の対象のエントリはインデックスが太字になり、破線でなければ濃い色になります。枠は、ノードが比較中のエントリを示します。
 
 # applied = Last applied entry
 applied = 最後に適用したエントリ
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = 小さな矢印は、このノードがカタログに反映した最後のエントリを示します。Raftでは、これをコミット済みエントリの適用と呼びます。
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = コミット済みエントリが待っている間、小さな矢印が、このノードがカタログに反映した最後のエントリを示します。Raftでは、これをコミット済みエントリの適用と呼びます。
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = 小さな矢印は、このサーバーがカタログに反映した最後のコミット済みエントリを示します。
@@ -442,8 +442,8 @@ value-about = 値は、書名duneなど、キーに保存される内容です�
 # source = Where a value comes from
 source = 値の由来
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = この印は、値を書き込んだエントリと同じ色です。余白があれば、#2のようにその番号も示します。
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = #2のような番号は、その値を書き込んだエントリを示します。
 
 # newest = Newest value
 newest = 最新の値
@@ -472,8 +472,8 @@ lease-forms = リース
 # timeline = Timeline
 timeline = タイムライン
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = タイムラインは歴代のリーダーをシミュレーション上の秒で示し、赤い線が表示中の時点です。クリックやドラッグで過去に戻れます。
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = タイムラインは歴代のリーダーをシミュレーション上の秒で示し、縦の線が表示中の時点です。クリックやドラッグで過去に戻れます。
 
 # election = Election
 election = 選挙

@@ -19,6 +19,42 @@ message = メッセージ
 # nothing = No actions available
 nothing = 今できる操作はありません
 
+# network = Network
+network = ネットワーク
+
+# machine = Disk and clock
+machine = ディスクと時計
+
+# membership = Membership and settings
+membership = メンバーと設定
+
+# known-leader = Known leader
+known-leader = 認識しているリーダー
+
+# voted-for = Voted for
+voted-for = 投票先
+
+# nobody = nobody
+nobody = なし
+
+# on-disk = On disk
+on-disk = ディスク上
+
+# committed = Committed
+committed = コミット済み
+
+# applied = Applied
+applied = 適用済み
+
+# up-to = up to entry { $index }
+up-to = エントリ{ $index }まで
+
+# no-entry = no entry
+no-entry = エントリなし
+
+# timer = Election timer
+timer = 選挙タイマー
+
 # crash = Crash
 crash = クラッシュ
 

@@ -4,9 +4,6 @@ title = 結果
 # skip = Skip to the outcome
 skip = 結果まで進む
 
-# skip-short = Skip
-skip-short = 結果へ
-
 # skip-key = outcome
 skip-key = 結果
 

@@ -351,12 +351,6 @@ unanswered = クライアントは応答なしで終了
 # end = This is the end of the story.
 end = 経過はここで終わりです。
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = 経過はここで終わりです。スペースキーで再生を続けます。
-
-# play-on = Play on
-play-on = 再生を続ける
-
 # rafts-rule = Raft's rule
 rafts-rule = Raftのルール
 

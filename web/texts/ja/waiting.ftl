@@ -42,6 +42,3 @@ run-until-done-hint = すべてのコマンドが終わるまで実行して一�
 
 # paused = The run is paused.
 paused = 一時停止中です。
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = 一時停止中です。スペースキーで再生、→で1ステップ進みます。

@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = o valor de cada nó e a entrada que o escreveu
 
-# about-briefly = each node's values
-about-briefly = os valores de cada nó
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = { $shown } de { $total } chaves visíveis
@@ -48,6 +44,3 @@ keys = { $keys ->
     [one] { $keys } chave
    *[other] { $keys } chaves
 }
-
-# tap = tap a value to read or change it
-tap = toque num valor para ler ou mudar

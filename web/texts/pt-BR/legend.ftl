@@ -190,8 +190,8 @@ client-forms = cliente, clientes
 # node-menu = A node's menu
 node-menu = Menu de um nó
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = Os três pontos abrem mais ações para um nó, como pausá-lo ou isolá-lo.
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = Um clique nos três pontos mostra o estado de um nó e mais coisas que você pode fazer com ele, como pausá-lo ou isolá-lo.
 
 # messages = Wires and messages
 messages = Fios e mensagens
@@ -400,17 +400,17 @@ snapshot-about = Um snapshot é um catálogo salvo que substitui o início de um
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Framed entry
-subject = Entrada com moldura
+# subject = Highlighted entry
+subject = Entrada em destaque
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = Uma moldura marca as entradas de que o texto fala ou que um nó está comparando.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = A entrada de que o texto fala tem o índice em negrito e uma cor forte, a menos que esteja tracejada. Uma moldura marca as entradas que um nó está comparando.
 
 # applied = Last applied entry
 applied = Última entrada aplicada
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = A setinha marca a última entrada cuja alteração este nó fez no seu catálogo. No Raft, isso se chama aplicar uma entrada efetivada.
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = Enquanto houver entradas efetivadas à espera, uma setinha marca a última entrada cuja alteração este nó fez no seu catálogo. No Raft, isso se chama aplicar uma entrada efetivada.
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = A setinha marca a última entrada efetivada cuja alteração este servidor fez no seu catálogo.
@@ -442,8 +442,8 @@ value-about = Um valor é o que se guarda em uma chave, como o título dune. Cli
 # source = Where a value comes from
 source = Origem de um valor
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = Esta marca tem a cor da entrada que escreveu o valor. Se couber, também traz o número dela, como #2.
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = Um número como #2 indica a entrada que escreveu o valor.
 
 # newest = Newest value
 newest = Valor mais recente
@@ -472,8 +472,8 @@ lease-forms = lease, leases
 # timeline = Timeline
 timeline = Linha do tempo
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = A linha do tempo mostra quem liderou o cluster, em segundos simulados, e o traço vermelho é o momento que você vê. Clique ou arraste nela para voltar no tempo.
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = A linha do tempo mostra quem liderou o cluster, em segundos simulados, e o traço vertical é o momento que você vê. Clique ou arraste nela para voltar no tempo.
 
 # election = Election
 election = Eleição

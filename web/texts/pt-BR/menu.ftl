@@ -19,6 +19,42 @@ message = Mensagem
 # nothing = No actions available
 nothing = Nenhuma ação disponível
 
+# network = Network
+network = Rede
+
+# machine = Disk and clock
+machine = Disco e relógio
+
+# membership = Membership and settings
+membership = Membros e configurações
+
+# known-leader = Known leader
+known-leader = Líder conhecido
+
+# voted-for = Voted for
+voted-for = Votou em
+
+# nobody = nobody
+nobody = ninguém
+
+# on-disk = On disk
+on-disk = No disco
+
+# committed = Committed
+committed = Efetivado
+
+# applied = Applied
+applied = Aplicado
+
+# up-to = up to entry { $index }
+up-to = até a entrada { $index }
+
+# no-entry = no entry
+no-entry = nenhuma entrada
+
+# timer = Election timer
+timer = Timer de eleição
+
 # crash = Crash
 crash = Derrubar
 

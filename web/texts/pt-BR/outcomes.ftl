@@ -4,9 +4,6 @@ title = O resultado
 # skip = Skip to the outcome
 skip = Pular para o resultado
 
-# skip-short = Skip
-skip-short = Pular
-
 # skip-key = outcome
 skip-key = resultado
 

@@ -396,12 +396,6 @@ unanswered = O cliente fica sem resposta
 # end = This is the end of the story.
 end = Aqui termina a história.
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = Aqui termina a história. A barra de espaço continua.
-
-# play-on = Play on
-play-on = Continuar
-
 # rafts-rule = Raft's rule
 rafts-rule = A regra do Raft
 

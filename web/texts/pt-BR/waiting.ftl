@@ -42,6 +42,3 @@ run-until-done-hint = Rodar até todos os comandos terminarem e então pausar
 
 # paused = The run is paused.
 paused = A execução está pausada.
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = A execução está pausada. A barra de espaço continua, e → avança um passo.

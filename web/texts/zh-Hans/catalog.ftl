@@ -1,8 +1,4 @@
-# about = each node's value for each key, and the entry that wrote it
-about = 各节点的值，以及写入它的条目
 
-# about-briefly = each node's values
-about-briefly = 各节点的值
 
 # some-keys = { $shown } of { $total } keys shown
 some-keys = 显示 { $total } 个键中的 { $shown } 个
@@ -45,6 +41,3 @@ help = 演示时：放大目录 / 滚动
 #    *[other] { $keys } keys
 # }
 keys = { $keys } 个键
-
-# tap = tap a value to read or change it
-tap = 点按值即可读取或修改

@@ -190,8 +190,8 @@ client-forms = 客户端
 # node-menu = A node's menu
 node-menu = 节点菜单
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
-node-menu-about = 点击三个点可对节点做更多操作，如暂停或隔离。
+# node-menu-about = A click on the three dots shows a node's state and more things to do with it, such as pausing it or cutting it off.
+node-menu-about = 点击三个点可以查看节点的状态和更多操作，如暂停或隔离它。
 
 # messages = Wires and messages
 messages = 连线和消息
@@ -400,17 +400,17 @@ snapshot-about = 快照是保存下来的目录，用来取代日志的开头部
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = 快照
 
-# subject = Framed entry
-subject = 加框的条目
+# subject = Highlighted entry
+subject = 突出显示的条目
 
-# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
-subject-about = 外框标出文字所讲的条目，或节点正在比较的条目。
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
+subject-about = 文字所讲的条目，其索引为粗体；只要不是虚线框，它还会显示为深色。外框标出节点正在比较的条目。
 
 # applied = Last applied entry
 applied = 最后应用的条目
 
-# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = 小箭头标出这个节点最后一个已反映到目录里的条目。在 Raft 中，这叫作应用已提交的条目。
+# applied-about = While committed entries are waiting, a small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = 当有已提交的条目在等待时，小箭头标出这个节点最后一个已反映到目录里的条目。在 Raft 中，这叫作应用已提交的条目。
 
 # applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-in-zookeeper = 小箭头标出这台服务器最后一个已反映到目录里的已提交条目。
@@ -442,8 +442,8 @@ value-about = 值是存在键下的内容，如书名 dune。点击即可在这�
 # source = Where a value comes from
 source = 值的来源
 
-# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
-source-about = 这个标记与写入该值的条目同色。空间足够时还会显示条目的编号，如 #2。
+# source-about = A number such as #2 names the log entry that wrote the value.
+source-about = #2 这样的编号指出写入该值的条目。
 
 # newest = Newest value
 newest = 最新的值
@@ -472,8 +472,8 @@ lease-forms = 租约
 # timeline = Timeline
 timeline = 时间线
 
-# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
-timeline-about = 时间线按模拟的秒数显示历任领导者，红线是你看到的时刻。点击或拖动即可回到过去。
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the upright line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = 时间线按模拟的秒数显示历任领导者，竖线是你看到的时刻。点击或拖动即可回到过去。
 
 # election = Election
 election = 选举

@@ -19,6 +19,42 @@ message = 消息
 # nothing = No actions available
 nothing = 没有可用的操作
 
+# network = Network
+network = 网络
+
+# machine = Disk and clock
+machine = 磁盘和时钟
+
+# membership = Membership and settings
+membership = 成员和设置
+
+# known-leader = Known leader
+known-leader = 已知的领导者
+
+# voted-for = Voted for
+voted-for = 投票给
+
+# nobody = nobody
+nobody = 无
+
+# on-disk = On disk
+on-disk = 已写入磁盘
+
+# committed = Committed
+committed = 已提交
+
+# applied = Applied
+applied = 已应用
+
+# up-to = up to entry { $index }
+up-to = 到条目 { $index }
+
+# no-entry = no entry
+no-entry = 没有条目
+
+# timer = Election timer
+timer = 选举计时器
+
 # crash = Crash
 crash = 崩溃
 

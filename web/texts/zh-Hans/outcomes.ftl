@@ -4,9 +4,6 @@ title = 结果
 # skip = Skip to the outcome
 skip = 跳到结果
 
-# skip-short = Skip
-skip-short = 跳过
-
 # skip-key = outcome
 skip-key = 结果
 

@@ -351,12 +351,6 @@ unanswered = 客户端没有得到答复
 # end = This is the end of the story.
 end = 这个过程到此结束。
 
-# end-on-projector = This is the end of the story. The space bar plays on.
-end-on-projector = 这个过程到此结束。按空格键继续播放。
-
-# play-on = Play on
-play-on = 继续播放
-
 # rafts-rule = Raft's rule
 rafts-rule = Raft 的规则
 

@@ -42,6 +42,3 @@ run-until-done-hint = 运行到所有命令执行完毕，然后暂停
 
 # paused = The run is paused.
 paused = 运行已暂停。
-
-# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
-paused-on-projector = 运行已暂停。按空格键继续播放，按 → 单步前进。

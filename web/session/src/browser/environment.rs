@@ -301,7 +301,7 @@ pub fn is_touch_screen() -> bool {
     IN_BROWSER && matches_media("(pointer: coarse)")
 }
 
-fn matches_media(query: &str) -> bool {
+pub(super) fn matches_media(query: &str) -> bool {
     let list = window().match_media(query).ok().flatten();
     list.is_some_and(|list| list.matches())
 }

@@ -9,7 +9,7 @@ mod explain;
 pub(crate) mod futures;
 mod in_place_of_view;
 pub(crate) mod legend;
-mod menu;
+pub(crate) mod menu;
 mod paper_raft;
 pub(crate) mod playback;
 mod programs;

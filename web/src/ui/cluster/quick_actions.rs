@@ -1,11 +1,13 @@
-//! The buttons below the view. The presenter mode has keys for the same.
+//! The client's form and the buttons for acting on the run. They end the panel of a wide window. Where that panel is missing or full, a
+//! row of buttons below the view opens the form on request. The presenter mode has keys for the same.
 
 use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use glassraft_world::{Exercise, SystemKind};
 use yew::prelude::*;
 
-use crate::browser::use_size;
+use crate::browser;
+use crate::model::Tab;
 use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::cluster::actions::{
@@ -23,16 +25,30 @@ use crate::ui::shared::widgets::{Button, terms_html};
 
 const FIRST_NUMBER: u64 = 10_000_000;
 
-/// The width that a row needs for the client's form, which otherwise opens on request. Each button that always stands beside the form adds
-/// to it.
-const WIDTH_FOR_FORM_PX: f64 = 850.0;
-const BUTTON_PX: f64 = 85.0;
+/// Whether the actions stand in the panel, rather than below the view.
+#[hook]
+pub(crate) fn use_actions_in_panel() -> bool {
+    let is_wide = browser::use_wide_window();
+    let has_room = use_view(|view| {
+        let is_guided = view.throttled.lesson.is_some() || view.throttled.task.is_some();
+        !is_guided && view.drawer.is_none_or(|tab| tab == Tab::Console)
+    });
+    is_wide && has_room
+}
 
-/// The view of the whole page, with the buttons below it.
+/// Whether the nodes take the requests of the client's form. In a cluster with Kubernetes, `kubectl` does the writing, and a student's
+/// program that is drawn as a network may have neither writes nor a leader.
+fn takes_requests(view: &View) -> bool {
+    !is_mesh(view) && !view.throttled.frame.has_kubernetes()
+}
+
+/// The view of the whole page, with the actions below it unless the panel has them.
 #[component]
 pub(crate) fn ViewsWithActions() -> Html {
     let shows_all = use_view(|view| view.shows_all);
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
+    let is_in_panel = use_actions_in_panel();
+    let has_form = use_view(takes_requests) && is_in_panel;
     let store = use_store();
     let inspection = use_inspection();
     if let Some(other) = inspected(&store, inspection) {
@@ -40,7 +56,8 @@ pub(crate) fn ViewsWithActions() -> Html {
     }
     html! {
         <Views {shows_all}>
-            if has_lesson { <Prompted /> } else { <QuickActions /> }
+            <Prompted {has_form} />
+            if !has_lesson && !is_in_panel { <QuickActions /> }
         </Views>
     }
 }
@@ -54,7 +71,7 @@ fn broadcast(view: &View) -> Option<SessionCommand> {
 }
 
 #[component]
-fn QuickActions() -> Html {
+pub(crate) fn QuickActions() -> Html {
     let store = use_store();
     let (is_cut, nodes) = use_view(|view| {
         (
@@ -72,7 +89,6 @@ fn QuickActions() -> Html {
     let takes_messages = use_view(|view| {
         view.setup.system_kind() == SystemKind::Raft && view.nodes() > 1 && view.allows("hand")
     });
-    // In a cluster with Kubernetes, `kubectl` does the writing.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let is_live = use_view(|view| {
         view.throttled
@@ -81,34 +97,29 @@ fn QuickActions() -> Html {
             .is_some_and(|cluster| cluster.may_act)
     });
     let sees_all = use_view(|view| view.seen_by().is_none());
-    let may_drag = sees_all && picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task;
+    let is_in_panel = use_actions_in_panel();
+    // In the panel, this hint would take room from the story, so it ends with the first action.
+    let has_room = use_view(View::is_untouched) || !is_in_panel;
+    let may_drag =
+        sees_all && picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task && has_room;
     let write = |command: fn(&Store) -> Option<SessionCommand>| {
         let writing = store.clone();
         on_click(&store, move |_| command(&writing))
     };
     let act = |command: fn(&View) -> Option<SessionCommand>| on_click(&store, command);
-    let row = use_node_ref();
-    let width = use_size(&row).width;
-    let buttons = f64::from(takes_messages) + f64::from(picture == Picture::Logs);
-    let has_form = width >= WIDTH_FOR_FORM_PX + buttons * BUTTON_PX
-        && picture != Picture::Sequence
-        && !is_mesh
-        && !has_kubernetes;
+    let is_wide = browser::use_wide_window();
     let is_asking = use_view(View::asks_for_request);
     html! {
-        <>
-        <Prompted {has_form} />
-        <div class="quick-actions" ref={row} role="group" aria-label={texts::quick_actions::label()}>
+        <div class="quick-actions" role="group" aria-label={texts::quick_actions::label()}>
             if is_mesh {
-                // A student's program that is drawn as a network may have neither writes nor a leader, so it gets no buttons for those.
                 if has_broadcasts {
                     <Button test_id="try-broadcast" label={texts::workloads::broadcast_number()} onclick={act(broadcast)} />
                 }
             } else if has_kubernetes {
                 <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
-            } else if has_form {
+            } else if is_in_panel {
                 <ClientForm />
-            } else if width > 0.0 && !is_asking {
+            } else if !is_asking {
                 <Button test_id="try-put" label={texts::quick_actions::write()} onclick={write(write_value)} />
                 <Button test_id="step-write" label={texts::quick_actions::step_through()} onclick={write(step_through_write)} />
                 <Button test_id="open-form" label={texts::ask::open()} onclick={store.on_click(OPEN_FORM)} />
@@ -117,20 +128,18 @@ fn QuickActions() -> Html {
             if picture == Picture::Logs {
                 <Button test_id="edit-logs" label={texts::log_table::edit()} onclick={store.on_click(TableCommand::EditLogs)} />
             }
-            // Until the first layout, there is no picture to save.
-            if picture == Picture::Sequence && width > 0.0 {
+            if picture == Picture::Sequence {
                 <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} />
+                <RoutineSwitch />
             }
-            if picture == Picture::Sequence { <RoutineSwitch /> }
             <InspectionButtons />
-            <p hidden={is_cut}>
+            <p class={(!is_live).then_some("drag-hint")} hidden={is_cut || is_in_panel && !is_live && !may_drag}>
                 <span>
                     if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }
                 </span>
             </p>
             if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }
-            <UndoButtons />
+            if !is_wide { <UndoButtons /> }
         </div>
-        </>
     }
 }

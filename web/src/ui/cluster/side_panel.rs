@@ -6,7 +6,9 @@ use yew::prelude::*;
 use crate::model::Tab;
 use crate::session::{View, use_view};
 use crate::ui::cluster::explain::{Explain, Noticed};
+use crate::ui::cluster::menu::PLACE_IN_PANEL;
 use crate::ui::cluster::programs::violation::Explanation;
+use crate::ui::cluster::quick_actions::{QuickActions, use_actions_in_panel};
 use crate::ui::cluster::tools::drawer::{Tabs, Tool};
 use crate::ui::learn::QuizPanel;
 use crate::ui::learn::lessons::LessonPanel;
@@ -30,11 +32,14 @@ pub(crate) fn Panel() -> Html {
         _ if let Some(node) = seen_by => html! { <Noticed {node} /> },
         _ => html! { <><Explanation /><Explain /></> },
     };
+    let has_actions = use_actions_in_panel();
     let panel = use_lost_focus();
     html! {
         <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>
+            <div id={PLACE_IN_PANEL} />
             <div hidden={drawer.is_none()}>if let Some(tab) = drawer { <Tabs {tab} /> }</div>
             { content }
+            if has_actions { <QuickActions /> }
         </section>
     }
 }

@@ -1,11 +1,13 @@
 //! The buttons *Undo* and *Redo*.
 
 use glassraft_component::component;
+use icondata_lu::{LuRedo2, LuUndo2};
 use yew::prelude::*;
 
 use crate::model::Undoable;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
+use crate::ui::shared::widgets::icon;
 
 /// The buttons *Undo* and *Redo*. *Undo* stays while there is something to redo, so that neither button moves under the pointer.
 #[component]
@@ -28,15 +30,15 @@ pub(crate) fn UndoButtons() -> Html {
     html! {
         <div class="undo-redo">
             if undoable.or(redoable).is_some() {
-                <button type="button" data-testid="undo" data-repeats="true" disabled={undoable.is_none()} aria-label={undo.clone()}
-                    title={undo.clone()} onclick={store.on_click(SessionCommand::Undo)}>
-                    <b>{ "↶" }</b><span class="undo-name">{ undo }</span>
+                <button type="button" class="with-icon quiet" data-testid="undo" data-repeats="true" disabled={undoable.is_none()}
+                    aria-label={undo.clone()} title={undo.clone()} onclick={store.on_click(SessionCommand::Undo)}>
+                    { icon(LuUndo2) }<span class="undo-name">{ undo }</span>
                 </button>
             }
             if let Some(redo) = redo {
-                <button type="button" data-testid="redo" data-repeats="true" aria-label={redo.clone()} title={redo}
+                <button type="button" class="with-icon quiet" data-testid="redo" data-repeats="true" aria-label={redo.clone()} title={redo}
                     onclick={store.on_click(SessionCommand::Redo)}>
-                    <b>{ "↷" }</b>
+                    { icon(LuRedo2) }
                 </button>
             }
         </div>

@@ -14,7 +14,7 @@ use crate::session::{
 use crate::texts::{self, exam, explore, phrase};
 use crate::ui::exam::log_table::TableTile;
 use crate::ui::exam::timing::FIRST_TIMING;
-use crate::ui::shared::widgets::{Button, Hub, Tile};
+use crate::ui::shared::widgets::{Button, Hub, Tile, Weight};
 use crate::words::rule_changes::{label, rule_of};
 use crate::words::rules::Rule;
 
@@ -92,7 +92,7 @@ fn questions(store: &Store, record: &Record) -> Html {
             { area(Kind::Repair, exam::logs()) }
             { area(Kind::Membership, &texts::told(&Topic::Configurations.name())) }
             { area(Kind::Snapshot, &texts::told(&Topic::Snapshots.name())) }
-            <Button primary=true test_id="open-practice" label={exam::mixed()} onclick={ask(None)} />
+            <Button weight={Weight::Primary} test_id="open-practice" label={exam::mixed()} onclick={ask(None)} />
         </Tile>
     }
 }

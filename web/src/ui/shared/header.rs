@@ -4,6 +4,7 @@ use glassraft_component::component;
 use glassraft_run::systems;
 use glassraft_share::RunStart;
 use glassraft_world::{MAX_NODES, SystemKind};
+use icondata_lu::{LuMenu, LuPresentation, LuShare};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ use crate::session::{
 use crate::texts::{self, Piece, Voice, phrase};
 use crate::ui::cluster::actions::on_click;
 use crate::ui::shared::search::{SearchButton, add_node};
-use crate::ui::shared::widgets::{Button, Dropdown, Select, manual_link, phrase_html};
+use crate::ui::shared::widgets::{Button, Dropdown, Select, Weight, manual_link, phrase_html};
 use crate::{browser, words};
 
 use super::language::LanguageField;
@@ -52,10 +53,10 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         if may_share {
             if !has_systems {
                 <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()}
-                    onclick={opens(PageDialog::Share)} />
+                    icon={LuShare} weight={Weight::Quiet} onclick={opens(PageDialog::Share)} />
             }
             <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()}
-                onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
+                icon={LuPresentation} weight={Weight::Quiet} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
             if may_vote && (has_lesson || has_systems) {
                 <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()}
                     onclick={store.on_click(ClassCommand::Open)} />
@@ -80,7 +81,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let manual = use_view(manual_page);
     html! {
         <header class="head">
-            <h1><span class="logo" aria-hidden="true">{ "◈" }</span><span class="name">{ texts::header::name() }</span></h1>
+            <h1><span class="logo" /><span class="name">{ texts::header::name() }</span></h1>
             if !is_real { { destinations(&store, destination) } }
             <p class="subtitle">
                 if let Some(subject) = &subject {
@@ -103,12 +104,12 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
             if destination == Destination::Cluster && cluster.is_none() {
-                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}>
+                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()} weight={Weight::Quiet}>
                     <RunMenu />
                 </Dropdown>
             }
             if !is_folded { { buttons.clone() }{ leave.clone() } }
-            <Dropdown test_id="app-menu" label="☰" title={texts::header::menu()}>
+            <Dropdown test_id="app-menu" label={texts::header::menu()} icon={LuMenu} weight={Weight::Quiet}>
                 if is_folded { { buttons }{ leave } }
                 if is_plain { <SearchButton /> }
                 if has_lesson {

@@ -37,7 +37,7 @@ const TEXT_FIELDS: &str = "textarea, input:not([type=checkbox], [type=radio], [t
 const PACE: &str = ".pace input";
 
 /// Elements that the space bar presses.
-const PRESSED: &str = "button, summary, a, [role=menu], .dropdown-panel";
+const PRESSED: &str = "button, summary, a, .dropdown-panel";
 
 /// Elements that scroll by arrow and page keys.
 const SCROLLING: &str = ".scroller, .output";

@@ -1,6 +1,7 @@
 //! The screen for a projector: the sentence, the view, a thin timeline, and the keys; or what a class votes on.
 
 use glassraft_component::component;
+use icondata_lu::LuX;
 use yew::prelude::*;
 
 use crate::model::PageView;
@@ -18,6 +19,7 @@ use crate::ui::cluster::views::{DisplayKind, Views};
 use crate::ui::cluster::what_happens_if::AskElsewhere;
 use crate::ui::cluster::why::WhyButton;
 use crate::ui::learn::lessons::LessonQuestion;
+use crate::ui::shared::widgets::icon;
 use crate::ui::shared::widgets::{key_button, phrase_html, use_lost_focus};
 use crate::ui::teach::class::{Vote, is_voting};
 use crate::ui::teach::presenter_keys::KeyLine;
@@ -92,7 +94,7 @@ pub(crate) fn Presenting() -> Html {
             { content }
             if !is_voting_now { <KeyLine /> }
             <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
-                aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
+                aria-label={texts::header::stop_presenting()} onclick={leave}>{ icon(LuX) }</button>
         </main>
     }
 }

@@ -284,7 +284,7 @@ fn write(
     view.lecture.close_prompt();
     begin_stepping(view);
     // Otherwise the next Enter would press the same button, and start another write.
-    browser::focus_named_once_drawn("next-step");
+    browser::focus_named_once_drawn("step");
     session.begin_undo_step(None)?;
     session.step_through(node, line)
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_world::SystemKind;
+use icondata_lu::LuX;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -13,7 +14,7 @@ use crate::model::{Draft, DraftError};
 use crate::session::{LectureCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, ask};
 use crate::ui::cluster::actions::{Proposal, asked, recipient};
-use crate::ui::shared::widgets::{Dropdown, phrase_html};
+use crate::ui::shared::widgets::{Dropdown, icon, phrase_html};
 use crate::words::{self, ask::KeyRequest};
 
 use super::listeners::{focus, listen};
@@ -251,17 +252,19 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
     let reads = buttons(&[KeyRequest::Read, KeyRequest::ReadOwnCopy].map(Request::OfKey));
     let options = nodes.into_iter().map(|(number, name)| html! { <option key={number} value={number.to_string()}>{ name }</option> });
     html! {
-        <div class={classes!("client-form", is_prompt.then_some("view-prompt"))} data-testid="ask" ref={form} role="group"
+        <div class={classes!("client-form", if is_prompt { "view-prompt" } else { "in-panel" })} data-testid="ask" ref={form} role="group"
             aria-label={ask::form()}>
             <Field name="key" label={ask::key()} text={filled.key.clone()} is_proposed={draft.key.is_none()} />
             <Field name="value" label={ask::value()} text={filled.value.clone()} is_proposed={draft.value.is_none()} />
-            <label><b>{ ask::send_to() }</b><select name="node" data-testid="ask-node" ref={select}>{ for options }</select></label>
+            <label class="recipient">
+                <b>{ ask::send_to() }</b><select name="node" data-testid="ask-node" ref={select}>{ for options }</select>
+            </label>
             <div class="client-buttons">
                 { buttons(&[Request::Write, Request::WriteInSteps]) }
                 if is_prompt { { reads } } else { <Dropdown test_id="ask-reads" label={ask::reads()}>{ reads }</Dropdown> }
                 { buttons(&[Request::OfKey(KeyRequest::Delete)]) }
                 if is_prompt {
-                    <button type="button" name="close" data-testid="ask-close" aria-label={texts::lecture::close()}>{ "✕" }</button>
+                    <button type="button" name="close" data-testid="ask-close" aria-label={texts::lecture::close()}>{ icon(LuX) }</button>
                 }
             </div>
             <div class="problem" role="status" data-testid="ask-status">{ trouble.as_ref().map(phrase_html) }</div>

@@ -21,7 +21,7 @@ pub(super) fn ComingPhases() -> Html {
     };
     html! {
         <p class="coming" data-testid="coming-phases">
-            <span>{ story_lines::ahead() }</span>
+            <span class="unseen">{ story_lines::ahead() }</span>
             <button type="button" class="plain" title={playback::next_phase()} data-testid="next-phase" data-repeats="true"
                 onclick={store.on_click(SessionCommand::NextPhase)}>{ title(*next) }</button>
             for stage in later {

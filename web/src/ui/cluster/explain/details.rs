@@ -1,6 +1,8 @@
-//! What stands below a story: the rule that has decided and, on request, the message and the variables.
+//! A story with the rule that has decided and, on request, the message and the variables.
 
 use glassraft_component::component;
+use glassraft_explanation::story::Story;
+use icondata_lu::{LuChevronDown, LuChevronUp};
 use yew::prelude::*;
 
 use crate::browser;
@@ -8,7 +10,9 @@ use crate::session::{ChangeCommand, Insight, use_store, use_view};
 use crate::texts::{self, Voice, story_lines};
 use crate::ui::cluster::menu::message_card;
 use crate::ui::cluster::rules::{Explained, deciding_rule, plain_rule};
-use crate::ui::shared::widgets::PtrEq;
+use crate::ui::shared::widgets::{PtrEq, icon};
+
+use super::story::StorySoFar;
 
 /// The key in local storage that says whether the message and the variables are shown.
 const VARIABLES_KEY: &str = "glassraft.variables";
@@ -19,8 +23,7 @@ pub(super) struct WithDetailsProps {
     pub(super) insight: Option<PtrEq<Insight>>,
     /// A link that shares its line with the button for the details.
     pub(super) link: Option<Html>,
-    /// The story.
-    pub(super) children: Html,
+    pub(super) story: Option<Story>,
 }
 
 #[component]
@@ -39,33 +42,33 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
         }
     };
     let has_rules = view.setup.system_kind().has_raft_log();
-    let details = props.insight.as_ref().map(|insight| {
+    let insight = props.insight.as_ref();
+    let has_plain_rule = has_rules && !*is_open && view.voice == Voice::Technical;
+    let rule = insight
+        .filter(|own| has_plain_rule && own.outcome.is_none())
+        .map(
+            |own| html! { <div class="rules" data-testid="rules">{ plain_rule(&view, own) }</div> },
+        );
+    let details = insight.filter(|_| *is_open).map(|insight| {
         let (message, arrival) = match Explained::of(&view, insight) {
             Some(Explained::Stop(stop)) => stop.message.unzip(),
             Some(Explained::Step(step)) => (step.received().copied(), None),
             None => (None, None),
         };
         let own_type = arrival.and_then(|id| store.query(|session| session.event_row(id))?.own_type);
-        let has_plain_rule = insight.outcome.is_none() && view.voice == Voice::Technical;
         html! {
             <>
-                if *is_open {
-                    <div class="arrival" data-testid="arrival">
-                        if let Some(message) = message {
-                            { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
-                        }
-                    </div>
-                }
-                if has_rules && (*is_open || has_plain_rule) {
+                <div class="arrival" data-testid="arrival">
+                    if let Some(message) = message {
+                        { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
+                    }
+                </div>
+                if has_rules {
                     <div class="rules" data-testid="rules">
-                        if *is_open {
-                            { deciding_rule(&view, insight, false) }
-                            <button type="button" class="plain" data-testid="to-all-rules" onclick={store.on_click(ChangeCommand::ShowAll)}>
-                                { texts::exam::all_rules() }
-                            </button>
-                        } else {
-                            { plain_rule(&view, insight) }
-                        }
+                        { deciding_rule(&view, insight, false) }
+                        <button type="button" class="plain" data-testid="to-all-rules" onclick={store.on_click(ChangeCommand::ShowAll)}>
+                            { texts::exam::all_rules() }
+                        </button>
                     </div>
                 }
             </>
@@ -73,12 +76,12 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
     });
     html! {
         <>
-            <div class="parts">{ props.children.clone() }{ details }</div>
+            <div class="parts"><StorySoFar story={props.story.clone()} is_current={insight.is_some()} {rule} />{ details }</div>
             <div class="panel-links">
                 if props.insight.is_some() {
-                    <button type="button" class="variables" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}
+                    <button type="button" class="variables with-icon" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}
                         title={if has_rules { story_lines::variables() } else { story_lines::only_message() }}>
-                        { story_lines::details() }
+                        { story_lines::details() }{ icon(if *is_open { LuChevronUp } else { LuChevronDown }) }
                     </button>
                 }
                 { props.link.clone() }

@@ -4,7 +4,6 @@ mod coming;
 mod details;
 mod insights;
 mod node_observations;
-mod onwards;
 mod scrolling;
 mod standing;
 mod story;
@@ -28,9 +27,8 @@ use crate::words;
 
 use details::WithDetails;
 use insights::use_insights;
-use onwards::Onwards;
 use standing::WhereThingsStand;
-use story::{StorySoFar, short_name};
+use story::{CurrentStep, short_name};
 
 #[component]
 pub(crate) fn Explain() -> Html {
@@ -38,6 +36,7 @@ pub(crate) fn Explain() -> Html {
     let welcome = use_view(|view| {
         words::story_lines::welcome(view.setup.system_kind(), view.cluster_size()).text()
     });
+    let is_at_end = use_view(View::is_at_end_of_story);
     let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {
@@ -55,7 +54,8 @@ pub(crate) fn Explain() -> Html {
                 <div class="sheet-place">
                     if let Some(forecast) = forecast { <FuturesCount {forecast} /> } else { <StoryOrStanding /> }
                 </div>
-                <Onwards />
+                <p class="story-end" role="status">if is_at_end { <span data-testid="story-end">{ story_lines::end() }</span> }</p>
+                if !is_at_end { <CurrentStep /> }
             }
         </div>
     }
@@ -122,9 +122,8 @@ fn StoryOrStanding() -> Html {
         <>
             <div class="rules"><InForce /></div>
             if let Sheet::Story(start) = sheet {
-                <WithDetails insight={(sheet == of_current).then(|| PtrEq(calm.clone()))} link={to_standing}>
-                    <StorySoFar story={stories().find(|story| Some(story.start) == start).cloned()} is_current={sheet == of_current} />
-                </WithDetails>
+                <WithDetails insight={(sheet == of_current).then(|| PtrEq(calm.clone()))} link={to_standing}
+                    story={stories().find(|story| Some(story.start) == start).cloned()} />
             } else {
                 <WhereThingsStand />
                 <AskElsewhere />

@@ -5,7 +5,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
-use crate::texts::{self, knowledge};
+use crate::texts::knowledge;
 use crate::ui::cluster::rules::plain_rule;
 use crate::words;
 
@@ -39,12 +39,6 @@ pub(crate) fn Noticed(props: &NoticedProps) -> Html {
                 <div class="rules">{ plain_rule(&view, &view.throttled.insight) }</div>
             </div>
             <p class="part">{ knowledge::hint() }</p>
-            <div class="onwards">
-                <button type="button" class="primary" data-testid="next-step" data-repeats="true"
-                    onclick={store.on_click(SessionCommand::Step)}>
-                    { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
-                </button>
-            </div>
         </div>
     }
 }

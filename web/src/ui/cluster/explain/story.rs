@@ -20,6 +20,8 @@ pub(super) struct StoryProps {
     pub(super) story: Option<Story>,
     /// Whether this is the story of the shown moment, rather than an earlier one.
     pub(super) is_current: bool,
+    /// The rule that has decided the shown step. It stands between the phases so far and those that are still to come.
+    pub(super) rule: Option<Html>,
 }
 
 /// The name of a story in a link.
@@ -108,6 +110,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                 } else {
                     <p class="part">{ story_lines::no_story() }</p>
                 }
+                { props.rule.clone() }
                 <ComingPhases />
             </div>
         };
@@ -161,6 +164,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                 <code class="kubectl">{ words_html(command) }</code>
             }
             <ol ref={list}><>{ for phases }</>{ last_line }</ol>
+            { props.rule.clone() }
             if props.is_current { <ComingPhases /> }
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
         </div>

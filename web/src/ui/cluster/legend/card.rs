@@ -3,6 +3,7 @@
 use glassraft_component::component;
 use glassraft_world::SystemKind;
 use gloo::utils::document_element;
+use icondata_lu::LuX;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -11,6 +12,7 @@ use crate::session::use_view;
 use crate::texts::{self, help, phrase};
 use crate::ui::cluster::views::Area;
 use crate::ui::shared::widgets::Button;
+use crate::ui::shared::widgets::{Weight, icon};
 use crate::words::legend::{Group, Mark};
 
 use super::elements::{element_of, marks_on_screen, shows, visible};
@@ -130,12 +132,12 @@ pub(super) fn Card(props: &CardProps) -> Html {
                 <div class="tour-buttons">
                     <Button test_id="mark-legend" label={help::legend()} onclick={props.on_legend.reform(|_| ())} />
                     <Button test_id="mark-back" repeats=true label={texts::scenes::back()} onclick={props.on_turn.reform(|_| false)} />
-                    <Button primary=true test_id="mark-next" repeats=true label={onwards} onclick={props.on_turn.reform(|_| true)} />
+                    <Button weight={Weight::Primary} test_id="mark-next" repeats=true label={onwards} onclick={props.on_turn.reform(|_| true)} />
                 </div>
             }
             if matches!(trigger, Trigger::Click | Trigger::Tour) {
                 <button type="button" class="close" data-testid="mark-close" aria-label={texts::common::close()}
-                    onclick={props.on_close.reform(|_| ())}>{ "✕" }</button>
+                    onclick={props.on_close.reform(|_| ())}>{ icon(LuX) }</button>
             }
             <Ring explained={props.explained.clone()} />
         </aside>

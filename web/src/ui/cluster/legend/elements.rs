@@ -8,7 +8,7 @@ use web_sys::Element;
 use crate::words::legend::{Group, Mark};
 
 /// The parts of the page in which marks and controls are looked for.
-const PLACES: &str = ":is(.head, .whole > .views, .playback)";
+const PLACES: &str = ":is(.head, .whole > .views, .playback, .quick-actions)";
 
 /// The ring around a node, and the label that says how long it still runs.
 const RING: &str = ".timer-track, .timer, .time-left";
@@ -16,21 +16,30 @@ const RING: &str = ".timer-track, .timer, .time-left";
 /// If an element matches several selectors, the last one counts, so special cases follow the general ones.
 pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Node, ".node"),
-    (Mark::Leader, "svg:not(.without-roles) .node.leader"),
-    (Mark::Follower, "svg:not(.without-roles) .node.follower"),
-    (Mark::Primary, ".node.leader"),
-    (Mark::RedisReplica, ".node.follower"),
-    (Mark::Looking, ".node.candidate, .node-status.voted"),
-    (Mark::Candidate, ".node.candidate"),
-    (Mark::PreVote, ".node.pre-candidate"),
-    (Mark::Learner, ".node.learner"),
-    (Mark::Outdated, ".node.outdated"),
-    (Mark::Paused, ".node.paused"),
+    (
+        Mark::Leader,
+        "svg:not(.without-roles) :is(.node, .card-head).leader",
+    ),
+    (
+        Mark::Follower,
+        "svg:not(.without-roles) :is(.node, .card-head).follower",
+    ),
+    (Mark::Primary, ":is(.node, .card-head).leader"),
+    (Mark::RedisReplica, ":is(.node, .card-head).follower"),
+    (
+        Mark::Looking,
+        ":is(.node, .card-head).candidate, .node-status.voted",
+    ),
+    (Mark::Candidate, ":is(.node, .card-head).candidate"),
+    (Mark::PreVote, ":is(.node, .card-head).pre-candidate"),
+    (Mark::Learner, ":is(.node, .card-head).learner"),
+    (Mark::Outdated, ":is(.node, .card-head).outdated"),
+    (Mark::Paused, ":is(.node, .card-head).paused"),
     (
         Mark::Crashed,
-        ".node.crashed, .kept, .row.down .state, .lane.down, .sequence .crash",
+        ":is(.node, .card-head).crashed, .kept, .row.down .state, .lane.down, .sequence .crash",
     ),
-    (Mark::Term, ".node .of-term, .term-chip"),
+    (Mark::Term, ".of-term, .term-chip"),
     (Mark::Timer, RING),
     (Mark::SentinelTimer, RING),
     (Mark::SilenceTimer, RING),
@@ -43,9 +52,9 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::RefusedVote, ".node-status.refused"),
     (
         Mark::Client,
-        "[data-testid=client], .exchange, .arrow.of-client, .guest-name",
+        "[data-testid=client], .idle-client, .exchange, .arrow.of-client, .guest-name",
     ),
-    (Mark::NodeMenu, ".dots"),
+    (Mark::NodeMenu, ".dots, .head-dots"),
     (Mark::Station, ".station"),
     (Mark::ProgramNode, ".mesh-node"),
     (Mark::Service, ".mesh-service"),
@@ -99,7 +108,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Partition, ".side, .cut-line"),
     (Mark::Arrival, "g.arrival, .message-card"),
     (Mark::NetworkChange, ".network-change"),
-    (Mark::Log, ".names .title"),
+    (Mark::Log, ".names .of-logs"),
     (Mark::Index, ".names .index, .header .index"),
     (Mark::Entry, ":is(.log-line, .logs-view) .chip"),
     (Mark::EntryTerm, ".chip .term, .cell .number"),
@@ -121,7 +130,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Variables, ".logs-view :is(.header, .row > g > text)"),
     (
         Mark::Catalog,
-        ".catalog-footer :is(.title, .summary), .card-paper",
+        ".names .of-catalogs, .catalog-footer .summary, .card-paper",
     ),
     (Mark::Key, ".key-button, .key-name, .held-key"),
     (Mark::Value, ".value, .stored, .held-value"),

@@ -26,7 +26,7 @@ const REST_MS: u32 = 700;
 const LEAVE_MS: u32 = 200;
 
 /// The elements on which a click already does something else.
-const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .link-place, .fault-sign, \
+const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .opens-menu, .link-place, .fault-sign, \
     .may-ask :is(.asks, [data-entry-term]), [data-testid^=catalog-]:is(.row *)";
 
 #[derive(PartialEq, Properties)]

@@ -36,14 +36,11 @@ pub(crate) enum MenuChoice {
 pub(crate) struct MenuItem {
     pub(crate) action: MenuAction,
     pub(crate) choice: MenuChoice,
-    /// Whether a line separates this item from those above it.
-    pub(crate) starts_group: bool,
 }
 
 #[derive(Default)]
 struct Rows {
     items: Vec<MenuItem>,
-    group: bool,
 }
 
 impl Rows {
@@ -52,20 +49,11 @@ impl Rows {
     }
 
     fn row(&mut self, action: MenuAction, choice: MenuChoice) {
-        let begins_group = std::mem::take(&mut self.group) && !self.items.is_empty();
-        self.items.push(MenuItem {
-            action,
-            choice,
-            starts_group: begins_group,
-        });
+        self.items.push(MenuItem { action, choice });
     }
 
     fn form(&mut self, action: MenuAction, subject: FormSubject) {
         self.row(action, MenuChoice::Open(MenuTarget::Form(subject)));
-    }
-
-    fn group(&mut self) {
-        self.group = true;
     }
 }
 
@@ -171,7 +159,6 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
         NodeState::Up(role) => {
             rows.act(MenuAction::Crash, [Action::Crash { node }]);
             rows.act(MenuAction::Pause, [Action::Pause { node }]);
-            rows.group();
             if role == Role::Leader {
                 rows.row(
                     MenuAction::TransferLeadership,
@@ -221,7 +208,6 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
 }
 
 fn network_rows(rows: &mut Rows, frame: &Frame, node: NodeId) {
-    rows.group();
     let groups = Sides::of(frame).groups;
     let hosts = groups
         .iter()
@@ -258,7 +244,6 @@ fn network_rows(rows: &mut Rows, frame: &Frame, node: NodeId) {
 /// Adds the items for snapshots and membership changes in the paper's Raft.
 fn paper_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame) {
     let node = of.node;
-    rows.group();
     if matches!(of.state, NodeState::Up(_)) {
         if of.applied > of.snapshot_index {
             rows.act(MenuAction::TakeSnapshot, [Order::Snapshot(None).at(node)]);
@@ -291,7 +276,6 @@ fn paper_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame) {
 fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {
     let node = of.node;
     let machine = of.machine;
-    rows.group();
     let disk = |change| [Action::Disk { node, change }];
     let default = setup.disk.sync;
     if machine.sync_latency.is_some_and(|sync| sync != default) {
@@ -305,7 +289,6 @@ fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {
     let full = !machine.disk_full;
     rows.act(MenuAction::DiskFull(full), disk(DiskChange::Full(full)));
     rows.form(MenuAction::DiskSettings, FormSubject::Disk(node));
-    rows.group();
     let (action, ppm) = match machine.clock_ppm {
         0 => (MenuAction::ClockFast, presets::FAST_PPM),
         _ => (MenuAction::ClockDefault, 0),
@@ -313,7 +296,6 @@ fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {
     let change = ClockChange::Rate(ppm);
     rows.act(action, [Action::Clock { node, change }]);
     rows.form(MenuAction::ClockSettings, FormSubject::Clock(node));
-    rows.group();
     rows.form(MenuAction::NodeSettings, FormSubject::Options(node));
 }
 
@@ -355,7 +337,6 @@ fn links_of(rows: &mut Rows, frame: &Frame, node: NodeId) {
             cut_both(node, other, cuts),
         );
     }
-    rows.group();
     for other in others {
         rows.row(
             MenuAction::LinkTo(other),
@@ -380,7 +361,6 @@ fn link_rows(rows: &mut Rows, frame: &Frame, (a, b): (NodeId, NodeId), setup: &S
             [link(from, to, change)],
         );
     }
-    rows.group();
     let now = frame.links.get(a, b);
     let default = &setup.network;
     let is_changed = now
@@ -402,7 +382,6 @@ fn link_rows(rows: &mut Rows, frame: &Frame, (a, b): (NodeId, NodeId), setup: &S
         MenuAction::LinkLossy(!lossy),
         both(a, b, LinkChange::Loss(ppm)),
     );
-    rows.group();
     rows.form(MenuAction::LinkSettings, FormSubject::Link(a, b));
     for (from, to) in [(a, b), (b, a)] {
         rows.form(

@@ -1,219 +1,187 @@
-//! The menu of a node, a link or a message: everything that the user can do with it now.
+//! What the user has selected: a node, a link or a message, with its state and everything that can be done with it now.
+//!
+//! In a wide window, the menu takes the place of the story in the panel. Elsewhere it is a sheet at the bottom.
 
+mod focus;
 mod items;
 mod message;
-mod place;
+mod node_state;
+mod sections;
+mod selection;
 
 pub(crate) use items::{companions, is_allowed};
 pub(crate) use message::{message_card, sent_message};
+#[cfg(all(test, not(target_family = "wasm")))]
+pub(crate) use node_state::node_facts;
+pub(crate) use selection::use_selection;
 
 use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, KeyboardEvent};
+use gloo::utils::document;
+use icondata_lu::{LuChevronDown, LuX};
 use yew::prelude::*;
 
 use crate::browser::{self, release_focus};
 use crate::model::MenuTarget;
-use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
+use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::ui::cluster::actions::open_form;
 use crate::ui::shared::form::Form;
-use crate::ui::shared::widgets::use_escape;
+use crate::ui::shared::widgets::{icon, use_escape};
 use crate::{texts, words};
 
 use items::{MenuChoice, MenuItem, items};
-use place::place;
+use node_state::State;
+use sections::Section;
+use selection::Selection;
 
-impl OpenMenu {
-    pub(crate) fn new(target: MenuTarget, at: (f64, f64)) -> Self {
-        Self {
-            target,
-            from: target,
-            at,
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct OpenMenu {
-    pub(crate) target: MenuTarget,
-    /// The subject of the first menu, if this one was opened from another.
-    pub(crate) from: MenuTarget,
-    /// The position in the view, in CSS pixels.
-    pub(crate) at: (f64, f64),
-}
+/// The id of the panel's element into which a menu is drawn.
+pub(crate) const PLACE_IN_PANEL: &str = "menu-in-panel";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MenuProps {
-    pub(crate) open: OpenMenu,
+    pub(crate) selection: Selection,
     /// Called with the next menu to open, or `None` to close this one.
     pub(crate) on_change: Callback<Option<MenuTarget>>,
 }
 
-/// The open menu. The user moves through it with the arrow keys, and closes it with Escape or a click elsewhere.
+/// The open menu, in its place. It closes after an action, so that the story can tell what follows.
 #[component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
-    let store = use_store();
-    let list = use_node_ref();
-    let target = props.open.target;
-    let possible = use_view(move |view| items(target, view));
-    // The items stay where they were when the menu opened, and those that are no longer possible are disabled.
-    let shown = use_memo(target, |_| items(target, &store.view()));
-    let is_empty = shown.is_empty() && !matches!(target, MenuTarget::Form(_));
-    {
-        let list = list.clone();
-        use_effect_with((target, is_empty), move |_| focus(&list, 0));
+    let is_wide = browser::use_wide_window();
+    let contents = html! { <Contents selection={props.selection} on_change={&props.on_change} /> };
+    if is_wide && let Some(place) = document().get_element_by_id(PLACE_IN_PANEL) {
+        return create_portal(contents, place);
     }
-    let contents = match target {
-        MenuTarget::Message(sent) => sent_message(&store, sent),
-        _ => None,
+    let close = props.on_change.clone();
+    let onclick = move |event: MouseEvent| {
+        close.emit(None);
+        release_focus(&event);
     };
-    let close = props.on_change.reform(|()| None::<MenuTarget>);
-    let choose = {
-        let on_change = props.on_change.clone();
-        Callback::from(move |choice: MenuChoice| match choice {
-            MenuChoice::Act(actions) => {
-                on_change.emit(None);
-                store.send(SessionCommand::Act(actions));
-            }
+    let class = classes!(
+        "menu-sheet",
+        props.selection.is_on_right.then_some("on-left")
+    );
+    html! { <><div class="menu-back" {onclick} /><div {class}>{ contents }</div></> }
+}
+
+#[component]
+fn Contents(props: &MenuProps) -> Html {
+    let store = use_store();
+    let menu = use_node_ref();
+    let target = props.selection.menu;
+    let possible = use_view(move |view| items(target, view));
+    // While the run plays, the items stay where they are, and those that are no longer possible are disabled. They are renewed when the
+    // user acts or moves through time.
+    let moment = use_view(|view| {
+        let run = &view.throttled;
+        (
+            view.runs,
+            run.actions,
+            (!view.playing).then_some(run.frame.events),
+        )
+    });
+    let shown = use_memo((target, moment), |_| items(target, &store.view()));
+    let is_form = matches!(target, MenuTarget::Form(_));
+    use_effect_with((menu.clone(), target), |(element, _)| {
+        focus::focus_first(element);
+    });
+    let close = props.on_change.reform(|()| None);
+    use_escape(&menu, true, close.clone());
+    let element = menu.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if !is_form {
+            focus::on_key(&event, &element);
+        }
+    };
+    let row = |item: &MenuItem| {
+        let current = possible.iter().find(|other| other.action == item.action);
+        let onclick = current.map(|own| on_choice(&store, own.choice.clone(), &props.on_change));
+        let id = format!("menu-{}", item.action.test_id());
+        html! {
+            <button key={id.clone()} type="button" data-testid={id.clone()} aria-disabled={current.is_none().then_some("true")} {onclick}>
+                { words::menu::item(item.action) }
+            </button>
+        }
+    };
+    let sections = Section::ALL.map(|section| {
+        let own = shown
+            .iter()
+            .filter(|item| Section::of(target, item.action) == section);
+        draw_section(section, own.map(row).collect())
+    });
+    let closing = close.clone();
+    let on_close = move |event: MouseEvent| {
+        closing.emit(());
+        release_focus(&event);
+    };
+    let title = words::menu::title(target);
+    html! {
+        <section class={classes!("menu", is_form.then_some("of-form"))} data-testid="menu" aria-label={title.clone()} ref={menu} {onkeydown}>
+            <header>
+                <h2>{ title }</h2>
+                <button type="button" class="quiet" data-testid="close-menu" aria-label={texts::common::close()} onclick={on_close}>
+                    { icon(LuX) }
+                </button>
+            </header>
+            { match target {
+                MenuTarget::Node(node) => html! { <State {node} /> },
+                MenuTarget::Message(sent) => sent_message(&store, sent).unwrap_or_default(),
+                MenuTarget::Form(subject) => html! { <Form {subject} on_done={close} /> },
+                _ => Html::default(),
+            } }
+            <div class="menu-items">{ for sections }</div>
+            if shown.is_empty() && !is_form { <p class="note">{ texts::menu::nothing() }</p> }
+        </section>
+    }
+}
+
+fn draw_section(section: Section, rows: Vec<Html>) -> Html {
+    if rows.is_empty() {
+        return Html::default();
+    }
+    let class = if section == Section::Common {
+        "menu-buttons"
+    } else {
+        "menu-rows"
+    };
+    let rows = html! { <div {class}>{ for rows }</div> };
+    match section.title() {
+        Some(title) => {
+            html! { <details name="menu-section"><summary>{ title }{ icon(LuChevronDown) }</summary>{ rows }</details> }
+        }
+        None => rows,
+    }
+}
+
+/// What a click on an item does.
+fn on_choice(
+    store: &Store,
+    choice: MenuChoice,
+    on_change: &Callback<Option<MenuTarget>>,
+) -> Callback<MouseEvent> {
+    let store = store.clone();
+    let on_change = on_change.clone();
+    Callback::from(move |event: MouseEvent| {
+        let act = |command: SessionCommand| {
+            on_change.emit(None);
+            store.send(command);
+            release_focus(&event);
+        };
+        match choice.clone() {
+            MenuChoice::Act(actions) => act(SessionCommand::Act(actions)),
+            MenuChoice::Remove(node) => act(SessionCommand::Arrange(Arrangement::Members(
+                MembershipChange::Remove(node),
+            ))),
+            MenuChoice::SeeAs(node) => act(SessionCommand::SeeAs(Some(node))),
             MenuChoice::Ask(prompt) => {
                 on_change.emit(None);
-                store.send(SessionCommand::Lecture(LectureCommand::Ask(Some(prompt))));
+                store.send(LectureCommand::Ask(Some(prompt)).into());
             }
             MenuChoice::Request(node) => {
                 on_change.emit(None);
                 open_form(&store, node, None);
             }
-            MenuChoice::Remove(node) => {
-                on_change.emit(None);
-                store.send(SessionCommand::Arrange(Arrangement::Members(
-                    MembershipChange::Remove(node),
-                )));
-            }
-            MenuChoice::SeeAs(node) => {
-                on_change.emit(None);
-                store.send(SessionCommand::SeeAs(Some(node)));
-            }
             MenuChoice::Open(next) => on_change.emit(Some(next)),
-        })
-    };
-    let onkeydown = {
-        let list = list.clone();
-        let close = close.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if !matches!(target, MenuTarget::Form(_)) {
-                on_key(&event, &list, &close);
-            }
-        })
-    };
-    use_escape(&list, true, close.clone());
-    let row = |(place, item): (usize, &MenuItem)| {
-        let current = possible.iter().find(|other| other.action == item.action);
-        let onclick = current.map(|MenuItem { choice, .. }| {
-            let choose = choose.clone();
-            let chosen = choice.clone();
-            Callback::from(move |event: MouseEvent| {
-                choose.emit(chosen.clone());
-                if matches!(
-                    chosen,
-                    MenuChoice::Act(_) | MenuChoice::Remove(_) | MenuChoice::SeeAs(_)
-                ) {
-                    release_focus(&event);
-                }
-            })
-        });
-        html! {
-            <button key={place} type="button" role="menuitem" tabindex="-1" class={classes!(item.starts_group.then_some("group"))}
-                data-testid={format!("menu-{}", item.action.test_id())} aria-disabled={current.is_none().then_some("true")} {onclick}>
-                { words::menu::item(item.action) }
-            </button>
         }
-    };
-    // A menu is placed again when its size changes, as when a form reports a problem.
-    let _size = browser::use_size(&list);
-    let placed = list.clone();
-    let at = props.open.at;
-    use_effect(move || place(&placed, at).unwrap_or_default());
-    let form = match target {
-        MenuTarget::Form(subject) => Some(html! { <Form {subject} on_done={close.clone()} /> }),
-        _ => None,
-    };
-    let (class, role) = match form {
-        None => ("menu", "menu"),
-        Some(_) => ("menu of-form", "dialog"),
-    };
-    let closing = close.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        closing.emit(());
-        release_focus(&event);
-    });
-    let oncontextmenu = close.reform(|event: MouseEvent| event.prevent_default());
-    html! {
-        <>
-        <div class="menu-back" onclick={onclick.clone()} {oncontextmenu} />
-        <div class="menu-place">
-            <div {class} {role} ref={list} {onkeydown}
-                data-testid="menu" aria-label={words::menu::title(target)} aria-describedby={contents.is_some().then_some("menu-contents")}>
-                if let Some(contents) = contents {
-                    <div id="menu-contents" aria-hidden="true">{ contents }</div>
-                } else {
-                    <p class="menu-title" aria-hidden="true">{ words::menu::title(target) }</p>
-                }
-                <div class="menu-items">{ for shown.iter().enumerate().map(row) }</div>
-                <>{ form }</>
-                if is_empty {
-                    <button type="button" role="menuitem" aria-disabled="true" tabindex="-1" {onclick}>{ texts::menu::nothing() }</button>
-                }
-            </div>
-        </div>
-        </>
-    }
-}
-
-fn on_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {
-    let step = match event.key().as_str() {
-        "ArrowDown" => 1,
-        "ArrowUp" => -1,
-        "Home" => return take(event, || focus(list, 0)),
-        "End" => return take(event, || focus(list, -1)),
-        "Tab" => return take(event, || close.emit(())),
-        _ => return,
-    };
-    take(event, || focus(list, focused(list) + step));
-}
-
-fn take(event: &KeyboardEvent, act: impl FnOnce()) {
-    event.prevent_default();
-    event.stop_propagation();
-    act();
-}
-
-fn rows(list: &NodeRef) -> Vec<HtmlElement> {
-    let Some(list) = list.cast::<HtmlElement>() else {
-        return Vec::new();
-    };
-    let Ok(found) = list.query_selector_all("[role=menuitem], .form-row input, .form-row select")
-    else {
-        return Vec::new();
-    };
-    (0..found.length())
-        .filter_map(|place| found.get(place)?.dyn_into().ok())
-        .collect()
-}
-
-fn focused(list: &NodeRef) -> i64 {
-    let has_focus = |row: &HtmlElement| row.matches(":focus").unwrap_or(false);
-    let place = rows(list).iter().position(has_focus);
-    place.map_or(-1, |place| i64::try_from(place).unwrap_or(0))
-}
-
-/// Focuses a row. The first one follows after the last.
-fn focus(list: &NodeRef, place: i64) {
-    let rows = rows(list);
-    let count = i64::try_from(rows.len()).unwrap_or(0);
-    if count == 0 {
-        return;
-    }
-    let place = usize::try_from(place.rem_euclid(count)).unwrap_or(0);
-    browser::focus_in_place(&rows[place]);
+    })
 }

@@ -1,5 +1,6 @@
-//! Playback, in one row: buttons, the pace and the timeline.
+//! The bar that moves through time: labelled buttons, the timeline and the pace.
 
+mod buttons;
 mod conflict;
 mod labels;
 mod moments;
@@ -15,6 +16,7 @@ pub(crate) use thin_timeline::ThinTimeline;
 use glassraft_component::component;
 use glassraft_run::{BranchId, StepKind};
 use glassraft_world::SystemKind;
+use icondata_lu::{LuGauge, LuTerminal};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -24,10 +26,12 @@ use crate::texts::{self, branches, time_dialogs};
 use crate::ui::cluster::tools::branches::BranchList;
 use crate::ui::cluster::tools::console::Status;
 use crate::ui::cluster::tools::time_dialogs::{GoTo, RunUntil};
+use crate::ui::cluster::undo::UndoButtons;
 use crate::ui::cluster::why::WhyButton;
-use crate::ui::shared::widgets::{Button, Dialog, Dropdown, Select};
-use crate::words;
+use crate::ui::shared::widgets::{Button, Dialog, Dropdown, Select, Weight};
+use crate::{browser, words};
 
+use buttons::Buttons;
 use conflict::Conflict;
 use requests::Requests;
 use timeline::Timeline;
@@ -54,6 +58,8 @@ pub(crate) fn Playback() -> Html {
             .as_ref()
             .is_some_and(|scene| !scene.left)
     });
+    let is_wide = browser::use_wide_window();
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some());
     let is_untouched =
         use_view(|view| view.playing && view.throttled.actions == view.throttled.prepared);
     let has_status = use_view(|view| match view.throttled.wait_status {
@@ -72,47 +78,20 @@ pub(crate) fn Playback() -> Html {
             <Conflict />
             <Story />
             <Buttons />
-            <Pace />
-            <WhyButton />
             <div class="past">
                 <Timeline />
                 <Requests />
             </div>
             if has_status && !is_open { <Status /> }
             <Place />
-            <button type="button" class="drawer-toggle" data-testid="drawer-toggle" aria-expanded={is_open.to_string()} {onclick}>
-                { texts::panel::drawer() }
-            </button>
+            if is_wide && !has_lesson { <UndoButtons /> }
+            <Pace />
+            <WhyButton />
+            <div class="drawer-toggle">
+                <Button test_id="drawer-toggle" label={texts::panel::drawer()} title={texts::panel::drawer()} icon={LuTerminal}
+                    weight={Weight::Quiet} is_expanded={is_open} {onclick} />
+            </div>
         </section>
-    }
-}
-
-/// The three main buttons.
-#[component]
-fn Buttons() -> Html {
-    let store = use_store();
-    let playing = use_view(|view| view.playing);
-    let button = |test_id: &'static str, title: &'static str, path, command: SessionCommand| {
-        let onclick = store.on_click(command);
-        html! {
-            <button type="button" class="icon" data-testid={test_id} data-repeats="true" {onclick} {title} aria-label={title}>
-                { icon(path) }
-            </button>
-        }
-    };
-    let (play_words, play_path) = if playing {
-        (texts::playback::pause(), "M6.5 5h4v14h-4zM13.5 5h4v14h-4z")
-    } else {
-        (texts::playback::play(), "M7 4.5v15l12-7.5z")
-    };
-    let toggle = store.on_click(SessionCommand::TogglePlay);
-    html! {
-        <div class="buttons">
-            { button("step-back", texts::playback::step_back(), "M5 5h2.6v14H5zM19 5v14L9 12z", SessionCommand::StepBack) }
-            <button type="button" class="icon primary" data-testid="play" data-repeats="true" data-playing={playing.to_string()}
-                onclick={toggle} title={play_words} aria-label={play_words}>{ icon(play_path) }</button>
-            { button("step", texts::playback::step(), "M16.4 5H19v14h-2.6zM5 5v14l10-7z", SessionCommand::Step) }
-        </div>
     }
 }
 
@@ -136,7 +115,7 @@ fn Pace() -> Html {
     // The last speed, as fast as the machine allows, is left out.
     let last = Speed::ALL.len() - 2;
     html! {
-        <Dropdown test_id="time-menu" label={texts::playback::speed()}>
+        <Dropdown test_id="time-menu" label={texts::playback::speed()} icon={LuGauge} weight={Weight::Quiet}>
             <fieldset><legend>{ texts::playback::step_by() }</legend>{ for sizes }</fieldset>
             <label class="pace" title={texts::playback::pace()}>
                 <span aria-hidden="true">{ texts::playback::slow() }</span>
@@ -234,8 +213,4 @@ pub(crate) fn RoutineSwitch() -> Html {
             { texts::playback::routine() }
         </button>
     }
-}
-
-fn icon(d: &'static str) -> Html {
-    html! { <svg viewBox="0 0 24 24" aria-hidden="true"><path {d} /></svg> }
 }

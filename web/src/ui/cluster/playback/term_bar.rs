@@ -84,7 +84,7 @@ pub(super) fn ribbon(
         });
         html! {
             <g key={since} {class}>
-                <rect class="box" x={px(from)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} />
+                <rect class="box" x={px(from)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} rx="4" />
                 if let Some((name, font)) = label {
                     <text x={px((from + width / 2.0).round())} y={px(y)} dy="0.35em" font-size={px(font)}>{ name }</text>
                 }

@@ -17,8 +17,6 @@ pub(super) struct NodeAppearance {
     pub(super) term: u64,
     /// Whether the node leads an older term than another leader.
     pub(super) outdated: bool,
-    /// Whether another node that runs is in another term.
-    pub(super) marks_term: bool,
     /// Whether the node reports its role, which a student's program need not do.
     pub(super) reports_role: bool,
     pub(super) commit: u64,
@@ -32,13 +30,11 @@ pub(super) struct NodeAppearance {
 
 impl NodeAppearance {
     pub(super) fn of(frame: &Frame, node: &NodeFrame) -> Self {
-        let mut running = frame.nodes.iter().filter(|other| other.role().is_some());
         Self {
             node: node.node,
             state: display_state(frame, node),
             term: node.term,
             outdated: is_outdated(frame, node),
-            marks_term: node.term > 0 && running.any(|other| ![0, node.term].contains(&other.term)),
             reports_role: node.reports_role(),
             commit: node.commit,
             shown_commit: frame.shown_commit(node),
@@ -91,6 +87,11 @@ pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemKind) -> S
         return words::views::outdated(voice, system);
     }
     words::views::role(voice, system, look.state).to_owned()
+}
+
+/// The class that gives an element the colours of a term. They repeat after eight terms.
+pub(super) fn term_class(term: u64) -> String {
+    format!("term-{}", term % 8)
 }
 
 /// The name of a node's state for styles.

@@ -24,10 +24,18 @@ pub(super) const LEAST_PX: f64 = 11.0;
 /// The smallest letters on a projector.
 pub(super) const LEAST_PROJECTED_PX: f64 = 16.0;
 
+/// The picture on a projector of 1280 × 720. A larger projector shows the same picture with larger letters.
+const PROJECTED_PICTURE: Size = Size {
+    width: 1280.0,
+    height: 500.0,
+};
+
 /// The smallest letters that can be read, in any view. A picture that would need smaller ones has to draw less.
 pub(super) fn least_font(kind: DisplayKind, size: Size) -> f64 {
     if kind == DisplayKind::Projected && size.width >= PROJECTOR_PX {
-        LEAST_PROJECTED_PX
+        let wider = size.width / PROJECTED_PICTURE.width;
+        let higher = size.height / PROJECTED_PICTURE.height;
+        LEAST_PROJECTED_PX * wider.min(higher).max(1.0)
     } else {
         LEAST_PX
     }

@@ -50,17 +50,19 @@ use glassraft_base::etcd_api::Key;
 use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
 use glassraft_world::EventId;
+use icondata_lu::{LuCircleHelp, LuX};
 use yew::prelude::*;
 
 use crate::browser::{Size, use_size};
 use crate::model::{MenuTarget, PageView};
 use crate::session::{SessionCommand, View, WhyCommand, use_store, use_view};
+use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
-use crate::ui::cluster::menu::{Menu, OpenMenu, sent_message};
+use crate::ui::cluster::menu::{Menu, sent_message, use_selection};
 use crate::ui::cluster::tools::details::history;
 use crate::ui::cluster::why::ReasonList;
 use crate::ui::learn::experiment::ExperimentChart;
-use crate::{browser, texts};
+use crate::ui::shared::widgets::icon;
 
 use caption::CaptionBar;
 use class_vote::Voted;
@@ -101,27 +103,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         let set = pointed_at.setter();
         use_callback((), move |message, ()| set.set(message))
     };
-    let menu = use_state_eq(|| None::<OpenMenu>);
-    let open_menu = {
-        let set = menu.setter();
-        use_callback((), move |open: OpenMenu, ()| set.set(Some(open)))
-    };
-    let change_menu = {
-        let set = menu.setter();
-        let now = *menu;
-        Callback::from(move |target: Option<MenuTarget>| {
-            set.set(
-                now.zip(target)
-                    .map(|(now, target)| OpenMenu { target, ..now }),
-            );
-            if target.is_none() {
-                // The focus returns to the element that opened the menu.
-                if let Some(OpenMenu { from, .. }) = now {
-                    browser::focus_named(&from.test_id());
-                }
-            }
-        })
-    };
+    let (selection, open_menu, change_menu) = use_selection();
     let kind = props.kind;
     let shown = use_view(|view| view.picture);
     let is_network = use_view(is_mesh);
@@ -152,14 +134,18 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         && !inert
         && chart.is_none()
         && voted.is_none();
-    let message = if menu.is_none() && seen_by.is_none() {
+    let message = if selection.is_none() && seen_by.is_none() {
         pointed_at.and_then(|sent| sent_message(&store, sent))
     } else {
         None
     };
-    let selected = match menu.map(|open| open.target) {
+    let selected = match selection.map(|own| own.menu) {
         Some(MenuTarget::Message(sent)) => Some(sent),
         _ => *pointed_at,
+    };
+    let selected_node = match selection.map(|own| own.subject) {
+        Some(MenuTarget::Node(node)) => Some(node),
+        _ => None,
     };
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
@@ -169,7 +155,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             <PictureSwitch place={switch} is_offered={has_switch} />
             if has_tour {
                 <button type="button" class="explain-marks" data-testid="explain-marks"
-                    title={texts::help::explain()} aria-label={texts::help::explain()} />
+                    title={texts::help::explain()} aria-label={texts::help::explain()}>{ icon(LuCircleHelp) }</button>
             }
             <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
                 data-picture={shown.name()} ref={picture.clone()} {inert}
@@ -181,7 +167,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && let Some(node) = seen_by {
                     <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
                     <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
-                        { texts::knowledge::reveal(node).text() }<span aria-hidden="true">{ " ✕" }</span>
+                        { texts::knowledge::reveal(node).text() }{ " " }{ icon(LuX) }
                     </button>
                 } else if is_drawn && shown == Picture::Roles {
                     <RolesPicture {size} {kind} {open_menu} />
@@ -193,13 +179,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
                     <ClusterPicture layout={layout.clone()} {glides} is_usable=true shows_all={props.shows_all}
-                        {selected} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                        {selected} {selected_node} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                     <Drag {layout} {picture} {on_order} />
                 }
-                if let Some(open) = *menu {
-                    <Menu {open} on_change={change_menu} />
-                }
             </div>
+            if let Some(selection) = selection { <Menu {selection} on_change={change_menu} /> }
             if let Some(contents) = message {
                 <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
             }

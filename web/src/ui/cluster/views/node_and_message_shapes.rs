@@ -10,13 +10,25 @@ use crate::ui::shared::widgets::px;
 
 use super::geometry::{diamond, hexagon, triangle};
 
+/// Where a leader wears its crown.
+#[derive(Clone, Copy)]
+pub(super) enum Crown {
+    OnTop,
+    /// Above the name, in a shape that is large enough for both.
+    Inside,
+}
+
 /// The shape of a node around the origin.
 pub(crate) fn node_shape(state: DisplayState, r: f64) -> Html {
+    crowned_shape(state, r, Crown::OnTop)
+}
+
+pub(super) fn crowned_shape(state: DisplayState, r: f64, place: Crown) -> Html {
     match state {
         DisplayState::Up(Role::Leader) => html! {
             <>
-                <path class="crown" d={crown(r)} />
                 <polygon class="body leader" points={hexagon(r * 1.1)} />
+                <path class="crown" d={crown(r, place)} />
             </>
         },
         DisplayState::Up(Role::Candidate) => html! {
@@ -32,7 +44,7 @@ pub(crate) fn node_shape(state: DisplayState, r: f64) -> Html {
         }
         DisplayState::Paused(role) => html! {
             <>
-                { node_shape(DisplayState::Up(role), r) }
+                { crowned_shape(DisplayState::Up(role), r, place) }
                 <circle class="stopped" r={px(r * 0.98)} />
                 <g class="pause" transform={format!("translate({:.1} {:.1}) scale({:.2})", r * 1.08, r * 0.95, r / 52.0)}>
                     <circle r="18" /><path d="M-5-7V7M5-7V7" />
@@ -53,9 +65,12 @@ fn body_square(name: &'static str, r: f64) -> Html {
     }
 }
 
-/// The crown of a leader, on the top corner of its hexagon.
-fn crown(r: f64) -> String {
-    let point = |x: f64, y: f64| format!("{} {}", px(x * r), px(y * r));
+fn crown(r: f64, place: Crown) -> String {
+    let (scale, lowered) = match place {
+        Crown::OnTop => (1.0, 0.0),
+        Crown::Inside => (0.85, 0.56),
+    };
+    let point = |x: f64, y: f64| format!("{} {}", px(scale * x * r), px((scale * y + lowered) * r));
     let corners: Vec<_> = [
         (-0.34, -0.94),
         (-0.40, -1.40),

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use crate::model::{MenuTarget, PageView};
 use crate::session::{SessionCommand, Store, View};
 use crate::ui::cluster::actions::open_form;
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::rules;
 use crate::ui::shared::widgets::px;
 use crate::words::{self, Piece};
@@ -21,19 +20,12 @@ pub(super) struct NodeControls {
 }
 
 impl NodeControls {
-    /// The handlers for a node whose menu opens at the point `at`.
-    pub(super) fn new(
-        store: &Store,
-        id: NodeId,
-        at: (f64, f64),
-        open_menu: &Callback<OpenMenu>,
-    ) -> Self {
+    pub(super) fn new(store: &Store, id: NodeId, open_menu: &Callback<MenuTarget>) -> Self {
         let asking = store.clone();
         let store = store.clone();
         let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
         let onclick = toggle.reform(|_: MouseEvent| ());
-        let menu = OpenMenu::new(MenuTarget::Node(id), at);
-        let more = open_menu.reform(move |()| menu);
+        let more = open_menu.reform(move |()| MenuTarget::Node(id));
         let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
         let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
         let ask = Callback::from(move |()| open_form(&asking, id, None));
@@ -106,13 +98,6 @@ pub(super) fn dots(
             <path class="dots-mark" d="M-4 0h.01M0 0h.01M4 0h.01" />
         </g>
     }
-}
-
-/// The direction of a menu's button that is to the upper right, but no higher than a card that begins `head` above the centre.
-pub(super) fn within_card(radius: f64, head: f64) -> (f64, f64) {
-    let (at, scale) = offset_and_scale(radius);
-    let up = ((head - DOTS_RADIUS_PX * scale) / at).clamp(0.0, 1.0);
-    ((2.0 - up * up).sqrt(), -up)
 }
 
 /// How far a menu's button is from the centre along each axis, and its scale. It must not cover the name of a small node.

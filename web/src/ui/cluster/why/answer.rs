@@ -5,10 +5,12 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_reasons::Answer;
+use icondata_lu::LuX;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, WhyCommand, use_store, use_view};
 use crate::texts;
+use crate::ui::shared::widgets::icon;
 
 /// The answer that is open.
 #[hook]
@@ -35,7 +37,7 @@ pub(crate) fn AnswerButtons() -> Html {
                 </button>
             }
             <button type="button" class="close-answer" data-testid="close-answer" title={texts::why::close()}
-                aria-label={texts::why::close()} onclick={store.on_click(WhyCommand::Close)} />
+                aria-label={texts::why::close()} onclick={store.on_click(WhyCommand::Close)}>{ icon(LuX) }</button>
         </span>
     }
 }

@@ -12,7 +12,7 @@ use crate::model::{Query, Searched};
 use crate::session::{ExploreCommand, Store, View, use_store, use_view};
 use crate::texts::{explore, log_table, told};
 use crate::ui::exam::log_table::Storyboard;
-use crate::ui::shared::widgets::{Button, Hub};
+use crate::ui::shared::widgets::{Button, Hub, Weight};
 use crate::words::explore::ToldAnswer;
 
 use super::fields::Fields;
@@ -114,7 +114,7 @@ fn finding(store: &Store, answer: &ToldAnswer) -> Html {
     html! {
         <>
             if let Some(lesson) = &answer.lesson {
-                <Button primary=true test_id="play-finding" label={log_table::play()}
+                <Button weight={Weight::Primary} test_id="play-finding" label={log_table::play()}
                     onclick={store.on_click(ExploreCommand::Play(lesson.clone()))} />
             }
             if let Some(last) = answer.panels.len().checked_sub(1) {

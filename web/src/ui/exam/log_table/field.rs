@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::model::{FIRST_TABLE, TableDraft};
 use crate::session::{Store, TableCommand};
 use crate::texts::{exam, log_table, told};
-use crate::ui::shared::widgets::{Button, readings};
+use crate::ui::shared::widgets::{Button, Weight, readings};
 
 /// The field grows with its text up to this many lines, and then scrolls.
 const MAX_LINES: usize = 4;
@@ -39,7 +39,7 @@ pub(super) fn field(store: &Store, draft: &TableDraft, text: &str) -> Html {
 pub(super) fn remarks(store: &Store, draft: &TableDraft) -> Html {
     let content = match (&draft.refusal, &draft.error) {
         _ if Timing::is_meant_by(&draft.text) => html! {
-            <Button primary=true test_id="time-table" label={exam::open_timing()}
+            <Button weight={Weight::Primary} test_id="time-table" label={exam::open_timing()}
                 onclick={store.on_click(TableCommand::Time(draft.text.clone()))} />
         },
         (Some(refusal), _) => html! { <p class="problem">{ told(refusal.wording()) }</p> },

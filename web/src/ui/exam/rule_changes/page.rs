@@ -11,7 +11,7 @@ use crate::model::{Mistake, PageView, Query};
 use crate::session::{ChangeCommand, ExploreCommand, LearnCommand, Store, use_store, use_view};
 use crate::texts::{explore, log_table, rule_changes};
 use crate::ui::exam::log_table::Storyboard;
-use crate::ui::shared::widgets::{Alone, Button, phrase_html};
+use crate::ui::shared::widgets::{Alone, Button, Weight, phrase_html};
 use crate::words::rule_changes::{
     HarmStory, Outcome, conditions, description, has_task, label, safety, size, verdict,
 };
@@ -111,14 +111,15 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
     let is_on = !(view.makes(mistake) && view.can_switch(mistake));
     let on_etcd = mistake.etcd_lesson().map(|lesson| {
         let onclick = store.on_click(LearnCommand::Open(lesson));
-        html! { <Button primary={mistake.in_paper().is_none()} test_id="play-etcd" label={rule_changes::play_etcd()} {onclick} /> }
+        let weight = Weight::primary_if(mistake.in_paper().is_none());
+html! { <Button {weight} test_id="play-etcd" label={rule_changes::play_etcd()} {onclick} /> }
     });
     html! {
         <div class="change-buttons">
             if let Some(change) = mistake.in_paper() {
                 <div>
                     if harm != Harm::NotFound {
-                        <Button primary=true test_id="play-change" label={log_table::play()}
+                        <Button weight={Weight::Primary} test_id="play-change" label={log_table::play()}
                             onclick={store.on_click(ChangeCommand::Play(change))} />
                     }
                     if has_task(change) {

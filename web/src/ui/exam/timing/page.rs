@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::browser::use_size;
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{exam, log_table, told};
-use crate::ui::shared::widgets::{Button, Dropdown, Hub, readings};
+use crate::ui::shared::widgets::{Button, Dropdown, Hub, Weight, readings};
 
 use super::diagram::diagram;
 use super::fields::fields;
@@ -126,7 +126,7 @@ fn course(store: &Store, timing: &Timing, outcome: &Outcome, names: &Names, room
             { diagram(timing, outcome, rest.first().map_or(u64::MAX, |step| step.event), room) }
             <ol data-testid="timing-steps">{ for shown.iter().map(item) }</ol>
             <div class="table-actions">
-                <Button primary=true test_id="play-timing" label={log_table::play()}
+                <Button weight={Weight::Primary} test_id="play-timing" label={log_table::play()}
                     onclick={store.on_click(TableCommand::StartTimed(timing.clone()))} />
                 <p>if !rest.is_empty() { { exam::timing_shortened() }{ " " } }{ paragraph(&timing.assumptions()) }</p>
             </div>

@@ -11,6 +11,7 @@ use glassraft_world::SystemKind;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::utils::window;
+use icondata_lu::LuX;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -20,6 +21,7 @@ use crate::session::{
     Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_store, use_view,
 };
 use crate::ui::learn::lessons::text_html;
+use crate::ui::shared::widgets::icon;
 use crate::ui::shared::widgets::{
     PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus,
 };
@@ -121,7 +123,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
             }
             if is_presenting {
                 <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
-                    aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
+                    aria-label={texts::header::stop_presenting()} onclick={leave}>{ icon(LuX) }</button>
             }
             if is_full {
                 <Others source={source.clone()} notes={answer.map(|column| column.notes.clone()).unwrap_or_default()} />

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, OpenError};
 use crate::texts::{self, homework, told};
-use crate::ui::shared::widgets::{Button, FileButton, OnFile, PtrEq, Select};
+use crate::ui::shared::widgets::{Button, FileButton, OnFile, PtrEq, Select, Weight};
 use crate::words;
 
 #[derive(PartialEq, Properties)]
@@ -185,7 +185,8 @@ fn save_button(original: &str, file: &Filled) -> Html {
     let name = format!("{stem}-filled.csv");
     let bytes = file.bytes.clone();
     let onclick = Callback::from(move |_: MouseEvent| browser::download(&name, "text/csv", &bytes));
-    html! { <Button primary={file.warning.is_none()} test_id="save-gradebook" label={homework::save_gradebook()} {onclick} /> }
+    let weight = Weight::primary_if(file.warning.is_none());
+    html! { <Button {weight} test_id="save-gradebook" label={homework::save_gradebook()} {onclick} /> }
 }
 
 /// What the teacher should know about the filled file, or why there is none.

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_component::component;
+use icondata_lu::LuSearch;
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -12,10 +13,9 @@ use crate::model::{
 };
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, search};
-use crate::ui::shared::widgets::{Button, manual_link};
+use crate::ui::shared::widgets::{Button, icon, manual_link};
 use crate::{browser, words};
 
-use super::button::magnifier;
 use super::index::{Loaded, use_index};
 use super::opening::Target;
 use super::rows::{Row, status};
@@ -223,7 +223,7 @@ fn Combobox(props: &ComboboxProps) -> Html {
     html! {
         <>
             <div class="search-field">
-                { magnifier() }
+                { icon(LuSearch) }
                 <input ref={&handlers.input} type="text" role="combobox" data-testid="search-input" aria-label={search::title()}
                     aria-autocomplete="list" aria-controls="search-rows" aria-expanded={has_rows.to_string()}
                     aria-activedescendant={has_rows.then(|| format!("search-row-{}", list.selected))}

@@ -1,11 +1,12 @@
 //! The list below the field: results, or examples while nothing is typed.
 
 use glassraft_search::{Hit, Kind};
+use icondata_lu::LuSearch;
 use yew::prelude::*;
 
 use crate::texts::search;
+use crate::ui::shared::widgets::icon;
 
-use super::button::magnifier;
 use super::index::Loaded;
 
 #[derive(Clone)]
@@ -43,7 +44,7 @@ impl Row {
 
     pub(super) fn content(&self, caveat: Option<&'static str>) -> Html {
         let hit = match self {
-            Self::Example(text) => return html! { <span>{ magnifier() }{ *text }</span> },
+            Self::Example(text) => return html! { <span>{ icon(LuSearch) }{ *text }</span> },
             Self::Found(hit) => hit,
         };
         html! {

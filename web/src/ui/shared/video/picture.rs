@@ -19,9 +19,12 @@ use crate::ui::shared::widgets::px;
 use super::lines::{LEADING, Span, fit};
 
 const STYLES: &str = concat!(
+    include_str!("../../../../style/scales.css"),
     include_str!("../../../../style/base.css"),
+    include_str!("../../../../style/controls.css"),
     include_str!("../../../../style/views.css"),
     include_str!("../../../../style/figures.css"),
+    include_str!("../../../../style/cards.css"),
     include_str!("../../../../style/network.css"),
     include_str!("../../../../style/catalog.css"),
     include_str!("../../../../style/logs.css"),

@@ -2,13 +2,17 @@
 
 use glassraft_component::component;
 use gloo::timers::callback::Timeout;
+use icondata_core::Icon;
+use icondata_lu::LuChevronDown;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::browser;
 
+use super::button::Weight;
 use super::escape::use_escape;
+use super::icon::icon;
 
 /// What the arrow keys go through. Fields and sliders need these keys themselves.
 const BUTTONS: &str = "button:enabled, a[href]";
@@ -18,9 +22,11 @@ pub(crate) struct DropdownProps {
     /// The name of the button for tests.
     pub(crate) test_id: &'static str,
     pub(crate) label: AttrValue,
-    /// The name for screen readers, if the label is only a sign.
+    /// An icon that stands for the label, at least where room is short.
     #[prop_or_default]
-    pub(crate) title: Option<&'static str>,
+    pub(crate) icon: Option<Icon>,
+    #[prop_or_default]
+    pub(crate) weight: Weight,
     pub(crate) children: Html,
 }
 
@@ -93,8 +99,12 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
     };
     html! {
         <div class="dropdown" ref={place} {onkeydown} {onfocusout}>
-            <button type="button" data-testid={props.test_id} aria-expanded={open.to_string()} title={props.title}
-                aria-label={props.title} onclick={toggle}>{ props.label.clone() }</button>
+            <button type="button" class={classes!("with-icon", props.weight.class())} data-testid={props.test_id}
+                aria-expanded={open.to_string()} title={props.icon.map(|_| props.label.clone())} onclick={toggle}>
+                { props.icon.map(icon) }
+                <span class="button-label">{ props.label.clone() }</span>
+                if props.icon.is_none() { { icon(LuChevronDown) } }
+            </button>
             <div class="dropdown-panel" tabindex="-1" hidden={!*open} {onclick}>{ props.children.clone() }</div>
         </div>
     }

@@ -1,8 +1,10 @@
 //! The layout of a screen without the header, for a projector or a frame in another page.
 
 use glassraft_component::component;
+use icondata_lu::LuX;
 use yew::prelude::*;
 
+use super::icon::icon;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::header;
@@ -23,7 +25,7 @@ pub(crate) fn Alone(props: &AloneProps) -> Html {
             <h1 class="unseen">{ header::name() }</h1>
             { props.children.clone() }
             if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop} {onclick}>{ "✕" }</button>
+                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop} {onclick}>{ icon(LuX) }</button>
             }
         </main>
     }

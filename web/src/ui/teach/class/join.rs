@@ -4,11 +4,13 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use gloo::timers::callback::Timeout;
+use icondata_lu::LuX;
 use yew::prelude::*;
 
 use crate::model::ClassReport;
 use crate::session::{ClassCommand, use_store};
 use crate::texts;
+use crate::ui::shared::widgets::icon;
 use crate::ui::shared::widgets::{QrCode, phrase_html};
 
 use super::dots_and_bars::{DotArea, dots};
@@ -69,7 +71,7 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
                 <p class="fine">{ note }</p>
             </section>
             <button type="button" class="leave" data-testid="end-class" title={texts::class::end()}
-                aria-label={texts::class::end()} onclick={store.on_click(ClassCommand::Close)}>{ "✕" }</button>
+                aria-label={texts::class::end()} onclick={store.on_click(ClassCommand::Close)}>{ icon(LuX) }</button>
         </main>
     }
 }

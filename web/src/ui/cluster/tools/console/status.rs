@@ -127,12 +127,6 @@ pub(crate) fn WhyNothingMoves() -> Html {
     let told = use_view(|view| match view.throttled.wait_status {
         _ if view.playing => None,
         WaitStatus::NothingFollows(kind) => Some(nothing_follows(kind).text()),
-        WaitStatus::Idle
-        | WaitStatus::Command {
-            advances_time: false,
-            ..
-        } if view.has_acted_in_pause() => Some(texts::waiting::paused_on_projector().to_owned()),
-        _ if view.is_at_end_of_story() => Some(texts::story_lines::end_on_projector().to_owned()),
         _ => None,
     });
     html! { if let Some(text) = told { <p class="last-step" role="status" data-testid="last-step">{ text }</p> } }

@@ -1,4 +1,4 @@
-//! The catalog of a node: a card with the same keys at the same heights in every column.
+//! The catalog of a node, which has the same keys at the same heights in every column.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -10,6 +10,9 @@ use crate::ui::shared::widgets::px;
 use super::catalog_value::Value;
 use super::content::{Content, NodeContent};
 use super::measures::inset;
+
+/// How far the line between a log and its catalog stands above the first value.
+const LINE_ABOVE_PX: f64 = 6.0;
 
 /// The entry that has written the value below the pointer.
 pub(super) fn source_below(event: &PointerEvent) -> Option<Source> {
@@ -43,10 +46,11 @@ pub(super) fn catalog(
         let identity = own_key.map_or_else(|| place.to_string(), |key| key.escape_ascii().to_string());
         let entry = value.source.and_then(|source| content.rows.iter().find(|of_log| of_log.indexes.contains(&source.index)));
         let below_entry = entry.map(|of_log| measures.log_height - of_log.y + measures.catalog_gap + top);
+        let font = if value.is_absent { row.font.min(measures.second) } else { row.font };
         html! {
             <g key={identity} class={classes!("card-row", asking.is_chosen(node.node, own_key).then_some("asked"))}
                 onclick={asking.onclick(node.node, own_key)} transform={format!("translate({inset:.1} {top:.1})")}>
-                <Value value={value.clone()} font={row.font} width={inner} height={bottom - top} mark={keys.mark} {below_entry}
+                <Value value={value.clone()} {font} width={inner} height={bottom - top} mark={keys.mark} {below_entry}
                     is_pointed={pointed.is_some() && pointed == value.source}
                     tag_font={measures.small.min(row.font * 0.6).max(measures.least)} />
             </g>
@@ -55,8 +59,8 @@ pub(super) fn catalog(
     html! {
         <g class="askable" data-testid={format!("catalog-{}", node.node.number())}>
             <rect class="card-paper" onclick={asking.onclick(node.node, None)} x={px(inset)} width={px(inner)} height={px(height)} rx="6" />
+            <path class="card-line" d={format!("M0 {}h{}", px(-(measures.catalog_gap / 2.0).min(LINE_ABOVE_PX)), px(width))} />
             <g>{ for rows }</g>
-            <rect class="card-edge" x={px(inset)} width={px(inner)} height={px(height)} rx="6" />
         </g>
     }
 }

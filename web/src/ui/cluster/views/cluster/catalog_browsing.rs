@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_component::component;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
+use icondata_lu::{LuMaximize2, LuMinimize2};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -13,6 +14,7 @@ use crate::browser::{blur, set_style};
 use crate::session::{SessionCommand, use_store};
 use crate::texts::catalog;
 use crate::ui::cluster::views::text_width::text_em;
+use crate::ui::shared::widgets::icon;
 
 use super::content::{Browsing, Content};
 use super::layout::Layout;
@@ -25,7 +27,7 @@ const FILTER_EM: f64 = 11.5;
 
 /// The width of the controls.
 pub(super) fn controls_em(layout: &Layout) -> f64 {
-    2.0 + if layout.is_enlarged() {
+    2.6 + if layout.is_enlarged() {
         FILTER_EM + text_em(catalog::only_differences()) + text_em(catalog::shrink())
     } else {
         text_em(catalog::enlarge())
@@ -101,6 +103,7 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
             }
             <button type="button" data-testid="enlarge" aria-expanded={is_enlarged.to_string()}
                 onclick={store.on_click(SessionCommand::EnlargeCatalogs(!is_enlarged))}>
+                { icon(if is_enlarged { LuMinimize2 } else { LuMaximize2 }) }
                 { if is_enlarged { catalog::shrink() } else { catalog::enlarge() } }
             </button>
         </div>

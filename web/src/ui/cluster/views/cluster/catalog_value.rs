@@ -4,24 +4,16 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::texts;
+use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::data::{Freshness, ShownValue, Source};
-use crate::ui::cluster::views::text_width::{bold_em, halves, text_em};
+use crate::ui::cluster::views::text_width::{bold_em, halves};
 use crate::ui::shared::widgets::px;
 
 /// The space before a value and after its mark.
 const PADDING_PX: f64 = 6.0;
 
-/// The usual thickness of the stripe below a value, which shows the term of its entry where the index has no room.
-const MAX_STRIPE_PX: f64 = 3.0;
-
-/// The thickness to which the stripe below a value may shrink in a low row.
-const MIN_STRIPE_PX: f64 = 1.0;
-
-/// The space between the stripe and the bottom of the row.
-const BELOW_STRIPE_PX: f64 = 0.5;
-
-/// How far letters such as “y” reach below the nominal height of a text.
-const DESCENDER_OVERHANG_EM: f64 = 0.06;
+/// The space between the colours of two rows.
+const ROW_GAP_PX: f64 = 2.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ValueProps {
@@ -87,7 +79,9 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     // “Missing” needs no tag.
     let tag = (value.freshness == Freshness::Old && (!value.is_absent || value.source.is_some()))
         .then(texts::views::old);
-    let room = width - props.mark.map_or(0.0, |(mark, _)| mark + PADDING_PX);
+    // The tag takes the place of the entry's number.
+    let mark = props.mark.filter(|_| tag.is_none());
+    let room = width - mark.map_or(0.0, |(own, _)| own + PADDING_PX);
     let (x, sides) = if props.mark.is_some() {
         (PADDING_PX, 1.0)
     } else {
@@ -100,11 +94,15 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     };
     let text_height = font * if broken.is_some() { 2.1 } else { 1.0 };
     // The tag stands beside the value or above it. In a row that is too small for both, it is a folded corner.
-    let tag_width = tag.map_or(0.0, |name| bold_em(name) * tag_font + 6.0);
-    let is_beside = text_em(&value.text) * font + sides * tag_width + PADDING_PX <= room;
+    let tag_width_at = |size: f64| tag.map_or(0.0, |name| bold_em(name) * size + 6.0);
+    let fits_beside =
+        |size: f64| bold_em(&value.text) * font + sides * tag_width_at(size) + PADDING_PX <= room;
+    let tag_font = if fits_beside(font) { font } else { tag_font };
+    let tag_width = tag_width_at(tag_font);
+    let is_beside = fits_beside(tag_font);
     let is_above =
         tag.is_some() && !is_beside && tag_width <= room && tag_font * 1.15 + text_height <= height;
-    let centre = (height - props.mark.map_or(MAX_STRIPE_PX, |_| 0.0)) / 2.0;
+    let centre = height / 2.0;
     let (tag_middle, middle) = if is_above {
         (
             tag_font * 0.7,
@@ -113,7 +111,6 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     } else {
         (centre, centre)
     };
-    let text_bottom = middle + text_height / 2.0 + DESCENDER_OVERHANG_EM * font;
     let class = classes!(
         "value",
         freshness,
@@ -126,7 +123,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     html! {
         <g {class} data-source={value.source.map(|source| source.index.to_string())}
             data-source-term={value.source.and_then(|source| source.term).map(|term| term.to_string())}>
-            <rect class="value-paper" width={px(width)} height={px(height)} rx="6" />
+            <rect class="value-paper" y={px(ROW_GAP_PX / 2.0)} width={px(width)} height={px((height - ROW_GAP_PX).max(0.0))} rx="6" />
             <g {key} class={classes!("turns", props.mark.map(|_| "from-left"))} transform={format!("translate({x:.1} {middle:.1})")}>
                 <text font-size={px(font)} dy="0.36em">
                     if let Some([first, second]) = broken {
@@ -136,9 +133,9 @@ pub(super) fn Value(props: &ValueProps) -> Html {
                     }
                 </text>
             </g>
-            { value.source.map(|source| mark(props, source, text_bottom, change.has_arrived)) }
+            { value.source.map(|source| origin(props, source, mark, change.has_arrived)) }
             if (is_beside || is_above) && let Some(name) = tag {
-                <text class="tag" x={px(room - 4.0)} y={px(tag_middle)} dy="0.36em" font-size={px(tag_font)}>{ name }</text>
+                <text class="tag" x={px(room - PADDING_PX + 1.0)} y={px(tag_middle)} dy="0.36em" font-size={px(tag_font)}>{ name }</text>
             } else if let Some(name) = tag {
                 <path class="tag" d={format!("M{} 0v9l-9-9z", px(width))}><title>{ name }</title></path>
             }
@@ -146,20 +143,15 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     }
 }
 
-/// The index of an entry in the colour of its term, or only a stripe of that colour below `text_bottom`.
-fn mark(props: &ValueProps, source: Source, text_bottom: f64, has_arrived: bool) -> Html {
+/// The index of the entry that has written a value, if `mark` gives it room, and that entry's movement from the log.
+fn origin(props: &ValueProps, source: Source, mark: Option<(f64, f64)>, has_arrived: bool) -> Html {
     let &ValueProps { width, height, .. } = props;
-    let stripe_bottom = height - BELOW_STRIPE_PX;
-    let stripe = (stripe_bottom - text_bottom).clamp(MIN_STRIPE_PX, MAX_STRIPE_PX);
     html! {
-        <g key={source.index} class={classes!("source", source.term.map(|term| format!("term-{}", term % 8)))}>
-            if let Some((mark, font)) = props.mark {
-                <g transform={format!("translate({:.1} {:.1})", width - PADDING_PX - mark / 2.0, height / 2.0)}>
-                    <rect class="box" x={px(-mark / 2.0)} y={px(-font * 0.62)} width={px(mark)} height={px(font * 1.24)} rx="4" />
-                    <text dy="0.36em" font-size={px(font)}>{ format!("#{}", source.index) }</text>
-                </g>
-            } else {
-                <rect class="box" x="3" y={px(stripe_bottom - stripe)} width={px((width - 6.0).max(0.0))} height={px(stripe)} />
+        <g key={source.index} class={classes!("source", source.term.map(term_class))}>
+            if let Some((_, font)) = mark {
+                <text x={px(width - PADDING_PX)} y={px(height / 2.0)} dy="0.36em" font-size={px(font)}>
+                    { format!("#{}", source.index) }
+                </text>
             }
             // The style sheet moves a copy of the entry down by one unit, which is scaled to the distance from the log.
             if has_arrived && let Some(distance) = props.below_entry {

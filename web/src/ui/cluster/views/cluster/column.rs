@@ -22,9 +22,9 @@ use crate::ui::shared::widgets::px;
 use super::catalog::{catalog, source_below};
 use super::content::{Content, NodeContent};
 use super::invitation::shown_invitation;
-use super::layout::Layout;
-use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
-use super::measures::inset;
+use super::layout::{Layout, Row};
+use super::log::{LogCell, applied_mark, entry_below, text_length};
+use super::measures::{corner, inset};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
@@ -63,11 +63,9 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
             .fold(0.0, f64::max),
     };
     let columns = nodes().map(|node| column(props, node, &shared));
-    // The frame around the caption's row has a permanent `<g>`, or else Yew would replace the columns under the pointer when the frame
-    // appears.
     html! {
         <g class="columns" aria-hidden="true" {onpointerover} onpointerleave={move |_| leave.set(None)}>
-            <g>{ for columns }</g><g>{ subject_frame(&props.content) }</g>
+            { for columns }
         </g>
     }
 }
@@ -95,11 +93,6 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let Some(row) = layout.rows.get(column.row) else {
         return html! {};
     };
-    let end = if layout.has_catalogs {
-        row.end
-    } else {
-        row.log + layout.measures.log_height + 6.0
-    };
     let answer = shared.answer.as_ref();
     let has_label =
         shared.invited == Some(node.node) || answer.is_some_and(|open| has_reason(open, node.node));
@@ -114,7 +107,8 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
                 (!node.is_known).then_some("unknown"))}
             data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
-            <rect class="column-body" y={px(row.card)} width={px(column.width)} height={px(end - row.card)} rx="10" />
+            <rect class="column-body" y={px(row.card)} width={px(column.width)} height={px(card_height(layout, row))}
+                rx={px(corner(column.width))} />
             <g transform={format!("translate(0 {:.1})", row.log)}>{ log }</g>
             if layout.has_catalogs && node.is_known {
                 <g transform={format!("translate(0 {:.1})", row.catalog)}>
@@ -129,7 +123,25 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     }
 }
 
-/// Draws a node's entries, and the mark of the last applied one.
+fn card_height(layout: &Layout, row: &Row) -> f64 {
+    let end = if layout.has_catalogs {
+        row.end
+    } else {
+        row.log + layout.measures.log_height + 6.0
+    };
+    end - row.card
+}
+
+/// The frame around the card of the node that the user has selected.
+pub(super) fn selection_frame(layout: &Layout, node: NodeId) -> Option<Html> {
+    let head = layout.head(node.index())?;
+    let height = card_height(layout, layout.row_of(node.index())?);
+    Some(html! {
+        <rect class="selected-card" x={px(head.x)} y={px(head.y)} width={px(head.width)} height={px(height)} rx={px(corner(head.width))} />
+    })
+}
+
+/// Draws a node's entries, and marks the last applied one if that lags behind.
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
     let width = column - 2.0 * inset(column);
     let longest = shared.longest;
@@ -137,11 +149,12 @@ fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -
         let is_here = |(at, index): &(NodeId, u64)| *at == node.node && row.indexes.contains(index);
         let is_compared = shared.answer.is_none() && props.compared.iter().any(is_here);
         let is_asked_about = shared.answer.as_ref().is_some_and(|answer| answer.entries.iter().any(is_here));
+        let is_subject = props.content.is_subject(row);
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
             <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
-                {is_asked_about} on_entry={&props.on_entry} />
+                {is_asked_about} {is_subject} least={props.layout.measures.least} on_entry={&props.on_entry} />
         }
     });
     html! {

@@ -11,10 +11,14 @@ use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::shared::widgets::px;
 
 use super::layout::Layout;
+use super::measures::Measures;
 use super::status::is_first_to_time_out;
 
 /// Below this radius, a node has no space for its timer.
-const SMALLEST_PX: f64 = 16.0;
+const SMALLEST_PX: f64 = 11.0;
+
+/// The thickness of the ring, in radii of the node.
+const THICKNESS_RADII: f64 = 0.22;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ElectionTimerProps {
@@ -31,7 +35,7 @@ pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
     let Some(center) = layout.center(id.index()) else {
         return html! { <g /> };
     };
-    let (radius, thickness) = ring(layout, id);
+    let (radius, thickness) = ring(&layout.measures);
     let passed = if layout.measures.radius >= SMALLEST_PX {
         of_timeout
     } else {
@@ -44,12 +48,10 @@ pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
     }
 }
 
-/// The radius and the thickness of the ring around a node.
-pub(super) fn ring(layout: &Layout, node: NodeId) -> (f64, f64) {
-    let widest = layout.columns[node.index()].width / 2.0 + 1.5;
-    let outer = layout.measures.timer_radius().min(widest);
-    let thickness = (outer - layout.measures.radius - 1.0).max(1.0);
-    (outer - thickness / 2.0, thickness)
+/// The radius and the thickness of the ring, which lies just inside the circle of a follower.
+pub(super) fn ring(measures: &Measures) -> (f64, f64) {
+    let thickness = THICKNESS_RADII * measures.radius;
+    (measures.radius - thickness / 2.0, thickness)
 }
 
 /// The part of a node's timeout that has passed. Only the circle of a follower has room for a ring.

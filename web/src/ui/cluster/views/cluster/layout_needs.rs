@@ -31,6 +31,11 @@ pub(in crate::ui::cluster::views) fn use_needs() -> Needs {
             },
             hides_logs: named.hides_logs,
             is_modified: !view.modifications().is_empty(),
+            has_two_majorities: view
+                .frame
+                .nodes
+                .iter()
+                .any(|node| node.role().is_some() && !node.configuration.outgoing.is_empty()),
             key_em: named
                 .keys
                 .iter()

@@ -23,8 +23,7 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     };
     let rect = |class: &'static str| html! { <rect {class} x="-14" y="-11" width="28" height="22" rx="5" /> };
     let chip = |class: &'static str, text: String| html! { <g {class}>{ rect("box") }<text dy="0.36em" font-size="13">{ text }</text></g> };
-    let value =
-        |class: &'static str| html! { <g {class}>{ rect("value-paper") }{ rect("card-edge") }</g> };
+    let value = |class: &'static str| html! { <g {class}>{ rect("value-paper") }<text dy="0.36em" font-size="13">{ "a" }</text></g> };
     let entry = |class: &'static str, cover: Option<Html>| html! { <g {class}>{ rect("paper") }{ rect("box") }{ cover }</g> };
     let mut marks = vec![
         (
@@ -59,13 +58,13 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
             html! { <g class="gap">{ rect("outline") }</g> },
         ),
         (Mark::Folded, chip("chip term-1", "×6".to_owned())),
-        (
-            Mark::Subject,
-            html! { <g class="subject-row">{ rect("") }</g> },
-        ),
+        (Mark::Subject, entry("chip term-1 subject", None)),
         (Mark::Snapshot, chip("chip", String::new())),
         (Mark::Applied, applied_mark(0.0, 0.0, 8.0)),
-        (Mark::Source, chip("chip term-1", "#2".to_owned())),
+        (
+            Mark::Source,
+            html! { <text dy="0.36em" font-size="13">{ "#2" }</text> },
+        ),
         (Mark::Newest, value("value new")),
         (
             Mark::Stale,

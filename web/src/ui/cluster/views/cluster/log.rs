@@ -1,4 +1,4 @@
-//! The log of a node, from its first entry at the top, and the frame around the row that the caption is about.
+//! The log of a node, from its first entry at the top. Settled entries are pale, and the one that the caption is about stands out.
 
 use glassraft_component::component;
 use web_sys::Element;
@@ -7,17 +7,30 @@ use yew::prelude::*;
 use crate::session::use_store;
 use crate::texts::views::first_entry;
 use crate::ui::cluster::entry_texts::EntryId;
+use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::content::{Cell, Content, LogRow};
+use super::content::{Cell, LogRow};
 
 /// The least width at which an entry shows its term as text. In a narrower one, only the colour tells the term.
 const WIDTH_FOR_TERM_EM: f64 = 6.0;
 
-/// The space before the term.
-const INDENT_EM: f64 = 0.35;
+/// The space before and after the term.
+const INDENT_EM: f64 = 0.42;
+
+/// The font size of the term, as a part of that of its entry.
+const TERM_SHARE: f64 = 0.86;
+
+/// How much the estimated width of a bold text may exceed its room. A key is never bold, so the real text is narrower.
+const BOLD_OVERHANG_EM: f64 = 0.3;
+
+/// The space on each side of the arrow in `x←1`.
+const ARROW_GAP: &str = "0.2em";
+
+/// How far a frame stands outside its entry, where it leaves the entry's dashes in sight.
+const FRAME_GAP_PX: f64 = 2.5;
 
 pub(super) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
     let target = event.target_dyn_into::<Element>()?;
@@ -40,6 +53,10 @@ pub(super) struct LogCellProps {
     pub(super) is_asked_about: bool,
     /// Whether the user points at the entry, or at a value that it has written.
     pub(super) is_pointed: bool,
+    /// Whether the caption is about this row.
+    pub(super) is_subject: bool,
+    /// The smallest legible font size.
+    pub(super) least: f64,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
     pub(super) longest: f64,
     pub(super) names_term: bool,
@@ -54,13 +71,20 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let first = *row.indexes.start();
     let index = *row.indexes.end();
     let (y, height) = row.boxes();
+    let radius = height.min(30.0) / 5.0;
     let part = |class: &'static str, x: f64| {
-        html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(height.min(25.0) / 5.0)} /> }
+        html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(radius)} /> }
+    };
+    let frame = |class: &'static str| {
+        html! {
+            <rect {class} x={px(-FRAME_GAP_PX)} y={px(y - FRAME_GAP_PX)} width={px(width + 2.0 * FRAME_GAP_PX)}
+                height={px(height + 2.0 * FRAME_GAP_PX)} rx={px(radius + FRAME_GAP_PX)} />
+        }
     };
     let Some(cell) = &props.cell else {
         return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }</g> };
     };
-    let colour = |of: Option<u64>| of.map(|term| format!("term-{}", term % 8));
+    let colour = |of: Option<u64>| of.map(term_class);
     let is_striped = cell.terms.len() > 1;
     let term = if is_striped { None } else { cell.terms[0] };
     let stripes = cell.terms.iter().enumerate().map(|(place, own)| {
@@ -81,7 +105,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             .filter(|(text, _)| !cell.is_command && text == first_entry())
             .map(|_| "no-op"),
         cell.doomed.then_some("doomed"),
-        props.is_pointed.then_some("pointed"),
+        props.is_subject.then_some("subject"),
     );
     let mark = if props.names_term {
         term.and_then(|own| words::views::short_term_in(system, own))
@@ -97,47 +121,64 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
             if !cell.synced { { part("unsynced", 0.0) } }
             if let Some(font) = row.font {
-                { texts(cell, mark, (width, middle), font, props.longest) }
+                { texts(props, cell, mark, middle, font) }
             }
-            if props.is_compared { { part("compared", 0.0) } }
-            if props.is_asked_about { { part("asked-about", 0.0) } }
+            if props.is_pointed { { frame("pointed-at") } }
+            if props.is_compared { { frame("compared") } }
+            if props.is_asked_about { { frame("asked-about") } }
         </g>
     }
 }
 
 /// The width of the text in a cell.
 pub(super) fn text_length(cell: &Cell) -> f64 {
-    let em = if cell.is_command { bold_em } else { text_em };
     cell.label
         .as_ref()
-        .map_or(0.0, |(text, size)| size * em(text))
+        .map_or(0.0, |(text, size)| size * text_em(text))
 }
 
-/// The text of a cell stands in its middle, unless it has to make room for the term.
-fn texts(
-    cell: &Cell,
-    mark: Option<String>,
-    (width, y): (f64, f64),
-    usual: f64,
-    longest: f64,
-) -> Html {
-    let length = text_length(cell);
+/// The text of a cell follows its term. Where the terms have no room, it stands in the middle.
+fn texts(props: &LogCellProps, cell: &Cell, mark: Option<String>, y: f64, usual: f64) -> Html {
     let font = cell.label.as_ref().map_or(usual, |(_, size)| *size);
-    let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.3) * font;
+    let term_font = (TERM_SHARE * font).max(props.least);
+    let end_of = |name: &String| 2.0 * INDENT_EM * font + text_em(name) * term_font;
     let name = mark.filter(|name| {
-        width >= WIDTH_FOR_TERM_EM * font
-            && end_of(name) + longest.max(length) + 0.3 * font <= width
+        props.width >= WIDTH_FOR_TERM_EM * font
+            && end_of(name) + props.longest.max(text_length(cell)) <= props.width
     });
-    let x = (width / 2.0).max(name.as_ref().map_or(0.0, end_of) + length / 2.0);
+    let x = name.as_ref().map_or(props.width / 2.0, end_of);
+    let bold = cell
+        .label
+        .as_ref()
+        .map_or(0.0, |(text, size)| size * bold_em(text));
+    let has_room =
+        name.as_ref().map_or(0.0, end_of) + bold <= props.width + BOLD_OVERHANG_EM * font;
+    let class = classes!(
+        (props.is_subject && has_room).then_some("stressed"),
+        (!cell.is_command).then_some("described"),
+        name.is_some().then_some("after-term")
+    );
     html! {
         <>
             if let Some(name) = name {
-                <text class="term" x={px(INDENT_EM * font)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text>
+                <text class="term" x={px(INDENT_EM * font)} y={px(y)} dy="0.36em" font-size={px(term_font)}>{ name }</text>
             }
             if let Some((text, size)) = &cell.label {
-                <text class={(!cell.is_command).then_some("described")} x={px(x)} y={px(y)} dy="0.34em"
-                    font-size={px(*size)}>{ text }</text>
+                <text {class} x={px(x)} y={px(y)} dy="0.34em" font-size={px(*size)}>{ command(text) }</text>
             }
+        </>
+    }
+}
+
+/// In a write such as `x←1`, the key is quieter than the value.
+fn command(text: &str) -> Html {
+    let Some((key, value)) = text.split_once('←') else {
+        return text.into();
+    };
+    html! {
+        <>
+            <tspan class="written-key">{ key }</tspan><tspan class="written-key" dx={ARROW_GAP}>{ "←" }</tspan>
+            <tspan dx={ARROW_GAP}>{ value }</tspan>
         </>
     }
 }
@@ -150,21 +191,4 @@ pub(super) fn applied_mark(x: f64, y: f64, radius: f64) -> Html {
             <path d="M-.6-.35H.6L0 .65Z" transform={format!("translate(0 {y:.1}) scale({radius:.1})")} />
         </g>
     }
-}
-
-/// The frame across all logs. It has two parts if the nodes stand in two rows.
-pub(super) fn subject_frame(content: &Content) -> Option<Html> {
-    let index = content.subject?;
-    let layout = &content.layout;
-    let row = content
-        .rows
-        .iter()
-        .find(|row| row.indexes == (index..=index))?;
-    let label = (text_em(&index.to_string()) + 0.9) * row.font?;
-    let left = (layout.labels - label - 4.0).max(1.5);
-    let right = (layout.right() + 4.0).min(layout.size.width - 1.5);
-    let parts = layout.rows.iter().map(|nodes| {
-        html! { <rect x={px(left)} y={px(nodes.log + row.y - 0.5)} width={px(right - left)} height={px(row.height + 1.0)} rx="7" /> }
-    });
-    Some(html! { <g class="subject-row" data-subject={index.to_string()}>{ for parts }</g> })
 }

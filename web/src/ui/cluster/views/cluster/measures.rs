@@ -3,7 +3,7 @@
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, LEAST_PROJECTED_PX, NARROW_PX, least_font};
 
-use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, RADIUS_FOR_ROLE_EM, USUAL};
+use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, USUAL};
 
 /// The height of a line, as a multiple of its font size.
 pub(super) const LINE: f64 = 1.28;
@@ -27,9 +27,12 @@ const ZOOMED_FONT_SHARE: f64 = 0.45;
 const MAX_VALUE_SHARE: f64 = 0.25;
 const MAX_PHONE_VALUE_SHARE: f64 = 0.3;
 
-/// The largest radius of a node, as a part of the column's width.
-const MAX_RADIUS_SHARE: f64 = 0.39;
-const MAX_PHONE_RADIUS_SHARE: f64 = 0.44;
+/// The largest radius of a node as a part of the column's width, with its role beside it and below it.
+const MAX_RADIUS_BESIDE_SHARE: f64 = 0.15;
+const MAX_RADIUS_ABOVE_SHARE: f64 = 0.29;
+
+/// The largest radius of a node whose role stands below it, in the smallest letters.
+const MAX_RADIUS_ABOVE_EM: f64 = 1.3;
 
 /// The largest font size of a catalog's further values, as a part of the column's width.
 const MAX_SECOND_SHARE: f64 = 0.28;
@@ -43,7 +46,8 @@ const NARROW_LOG_FONT_PX: f64 = 14.0;
 /// The largest height of a status label, as a part of the meter's height.
 const MAX_STATUS_SHARE: f64 = 0.56;
 
-/// The space between a log and its catalog, in the smallest letters.
+/// The space between a log and its catalog in the smallest letters, with and without room for the catalog's title.
+const TITLED_GAP_EM: f64 = 1.2;
 const CATALOG_GAP_EM: f64 = 0.3;
 
 /// The height of the line below the catalogs, as a multiple of its font size.
@@ -52,15 +56,20 @@ const FOOTER_LINE: f64 = 1.2;
 /// The least height of that line, whose controls have to be large enough for a finger.
 const MIN_FOOTER_PX: f64 = 19.0;
 
-/// The distance from the centre of a node to the texts below it, apart from [`TEXT_GAP_PX`].
-const TEXT_BELOW_RADII: f64 = 1.17;
-const TEXT_GAP_PX: f64 = 1.0;
+/// The distance from the centre of a node to the texts below it.
+const TEXT_BELOW_RADII: f64 = 1.16;
+
+/// A column is at least this many times as wide as the letters of those texts are high, unless they are the smallest.
+const COLUMN_IN_DETAIL_FONTS: f64 = 6.5;
+
+/// The space below the last of those texts.
+const BELOW_TEXT_PX: f64 = 2.0;
 
 /// The font size of a message, as a part of that of a log entry.
-const MESSAGE_FONT_SHARE: f64 = 0.88;
+const MESSAGE_FONT_SHARE: f64 = 0.92;
 
-/// The least font size of a message on a projector, where people at the back of the room have to read it while it moves.
-const MIN_PROJECTED_MESSAGE_PX: f64 = 18.0;
+/// The least font size of a message on a projector, in the smallest letters. The back of the room has to read it while it moves.
+const MIN_PROJECTED_MESSAGE_EM: f64 = 1.125;
 
 /// The height of a message, and the distance between two lanes, as multiples of a message's font size.
 const MESSAGE_HEIGHT_EM: f64 = 1.22;
@@ -72,15 +81,8 @@ const BAND_FOOT_EM: f64 = 0.45;
 /// The height that the band has for a client's wire above its highest lane.
 pub(super) const BAND_HEAD_PX: f64 = 2.5;
 
-/// The distance from the top of a card to the centre of its node, in radii. A leader's crown rises above the card.
-const CARD_TOP_RADII: f64 = 1.24;
-
-/// The distance from the centre of a leader to the top of its crown, in radii.
-const CROWN_TOP_RADII: f64 = 1.5;
-
-/// Half the width of a crown, in radii.
-const CROWN_RADII: f64 = 0.4;
-const TIMER_RADII: f64 = 1.18;
+/// The distance from the edge of a card to the centre of its node, in radii.
+const CARD_EDGE_RADII: f64 = 1.3;
 
 /// From this height on, a phone's picture has a line for the roles, however small its nodes are.
 const PHONE_HEIGHT_FOR_ROLES_PX: f64 = 220.0;
@@ -92,6 +94,11 @@ const UNSCALED_MESSAGE_FONT_PX: f64 = 11.0;
 const INSET_SHARE: f64 = 0.036;
 const MIN_INSET_PX: f64 = 2.0;
 const MAX_INSET_PX: f64 = 7.0;
+
+/// The [`corner`] as a part of the column's width.
+const CORNER_SHARE: f64 = 0.08;
+const MIN_CORNER_PX: f64 = 8.0;
+const MAX_CORNER_PX: f64 = 14.0;
 
 /// The font sizes and the heights that all columns share.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -112,6 +119,8 @@ pub(super) struct Measures {
     pub(super) small: f64,
     /// The smallest legible font size. A text that would need a smaller one is shortened or left out.
     pub(super) least: f64,
+    /// The font size of a role and a term below their node.
+    pub(super) detail: f64,
     /// The font size of a message.
     pub(super) message: f64,
     /// The number of lanes in the band.
@@ -171,18 +180,26 @@ impl Measures {
                 .min(largest)
                 .max(least)
         };
-        let (value_share, radius_share) = if is_narrow {
-            (MAX_PHONE_VALUE_SHARE, MAX_PHONE_RADIUS_SHARE)
+        let value_share = if is_narrow {
+            MAX_PHONE_VALUE_SHARE
         } else {
-            (MAX_VALUE_SHARE, MAX_RADIUS_SHARE)
+            MAX_VALUE_SHARE
         };
-        let radius = (proportions.radius * unit).min(column * radius_share);
         let log = font(base.log, (column * MAX_LOG_SHARE).max(NARROW_LOG_FONT_PX));
         let small = font(base.small, f64::MAX);
         let is_projector = least >= LEAST_PROJECTED_PX;
         let names_roles = is_narrow && size.height >= PHONE_HEIGHT_FOR_ROLES_PX;
+        let details = Details::new(
+            column / least,
+            proportions.has_line_for_role() || is_projector || names_roles,
+        );
+        let largest_radius = match details {
+            Details::Beside => column * MAX_RADIUS_BESIDE_SHARE,
+            _ => (column * MAX_RADIUS_ABOVE_SHARE).min(MAX_RADIUS_ABOVE_EM * unit),
+        };
+        let has_status = proportions.meter > STATUS_EM;
         let least_message = if is_projector {
-            MIN_PROJECTED_MESSAGE_PX
+            MIN_PROJECTED_MESSAGE_EM * least
         } else {
             least
         };
@@ -195,16 +212,13 @@ impl Measures {
             key: font(base.key, f64::MAX),
             small,
             least,
+            detail: small.min(column / COLUMN_IN_DETAIL_FONTS).max(least),
             message: (log * MESSAGE_FONT_SHARE).max(least_message),
             lanes: proportions.lanes,
-            details: Details::new(
-                radius / least,
-                column / least,
-                proportions.has_line_for_role() || is_projector || names_roles,
-            ),
-            radius,
+            details,
+            radius: (proportions.radius * unit).min(largest_radius),
             meter: proportions.meter * unit,
-            status: if proportions.meter > STATUS_EM {
+            status: if has_status {
                 STATUS_EM.min(proportions.meter * MAX_STATUS_SHARE) * unit
             } else {
                 0.0
@@ -212,7 +226,12 @@ impl Measures {
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
-            catalog_gap: CATALOG_GAP_EM * unit,
+            catalog_gap: unit
+                * if has_status {
+                    TITLED_GAP_EM
+                } else {
+                    CATALOG_GAP_EM
+                },
             footer_font: if is_projector { unit } else { small },
             catalog_rows,
             catalog_height: catalog_rows as f64 * catalog_pitch * unit,
@@ -239,19 +258,24 @@ impl Measures {
         (self.footer_font * FOOTER_LINE).max(MIN_FOOTER_PX)
     }
 
-    /// The distance from the top of a card to the centre of its node.
+    /// The distance from the top of a card to the centre of its node. If the role stands beside the node, this is also the distance
+    /// from the card's left edge.
     pub(super) fn head(&self) -> f64 {
-        self.radius * CARD_TOP_RADII
+        self.radius * CARD_EDGE_RADII
     }
 
     /// The distance from the centre of a node to the end of so many lines below it.
     pub(super) fn below(&self, lines: f64) -> f64 {
-        self.radius * TEXT_BELOW_RADII + TEXT_GAP_PX + lines * LINE * self.least
+        self.radius * TEXT_BELOW_RADII + lines * LINE * self.detail
     }
 
-    /// The distance from the centre of a node to the end of its shape and its texts.
+    /// The distance from the centre of a node to the bottom of its card's head.
     pub(super) fn foot(&self) -> f64 {
-        self.below(self.details.lines_below())
+        match self.details {
+            Details::Beside | Details::Neither => self.head(),
+            Details::OneLineBelow => self.below(1.0) + BELOW_TEXT_PX,
+            Details::TwoLinesBelow => self.below(2.0) + BELOW_TEXT_PX,
+        }
     }
 
     pub(super) fn message_height(&self) -> f64 {
@@ -273,21 +297,6 @@ impl Measures {
         self.lowest_lane() + upper_lanes + self.message_height() / 2.0 + BAND_HEAD_PX
     }
 
-    /// How far a leader's crown rises above its card.
-    pub(super) fn crown_top(&self) -> f64 {
-        self.radius * CROWN_TOP_RADII - self.head()
-    }
-
-    /// Half the width of a leader's crown.
-    pub(super) fn crown(&self) -> f64 {
-        self.radius * CROWN_RADII
-    }
-
-    /// The outer radius of the election timer around a follower.
-    pub(super) fn timer_radius(&self) -> f64 {
-        self.radius * TIMER_RADII
-    }
-
     /// The factor for small signs, such as the cross of a lost message.
     pub(super) fn scale(&self) -> f64 {
         self.message / UNSCALED_MESSAGE_FONT_PX
@@ -299,54 +308,33 @@ pub(super) fn inset(column: f64) -> f64 {
     (column * INSET_SHARE).clamp(MIN_INSET_PX, MAX_INSET_PX)
 }
 
-/// The smallest radius of a node that has room for its term.
-const RADIUS_FOR_TERM_EM: f64 = 2.15;
+/// The radius of the corners of a card of this width.
+pub(super) fn corner(column: f64) -> f64 {
+    (column * CORNER_SHARE).clamp(MIN_CORNER_PX, MAX_CORNER_PX)
+}
 
-/// The narrowest column in which a node shows its term.
+/// The narrowest column in which a node shows its term, and in which its role and term stand beside it.
 const COLUMN_FOR_TERM_EM: f64 = 3.7;
+const COLUMN_FOR_BESIDE_EM: f64 = 11.0;
 
-/// A column of this width always has a line for the role below a node that holds its term.
-const COLUMN_FOR_ROLE_EM: f64 = 9.0;
-
-/// The narrowest column in which the role and the term share a line.
-const COLUMN_FOR_BOTH_EM: f64 = 11.0;
-
-/// Where a node shows its role and its term.
+/// Where the head of a card shows the node's role and term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Details {
-    BothInside,
-    /// The term is inside the node, and the role below it.
-    RoleBelow,
-    /// The role and the term share a line below the node.
-    OneLineBelow,
+    Beside,
     TwoLinesBelow,
-    /// Only the term has room, so the role is left to the shape.
-    TermInside,
-    TermBelow,
+    /// Only one of them has room, so the role is usually left to the shape.
+    OneLineBelow,
     Neither,
 }
 
 impl Details {
-    /// Chooses by the radius of a node and the width of its column, both as multiples of the smallest font size.
-    fn new(radius_em: f64, column_em: f64, has_line_for_role: bool) -> Self {
-        match (radius_em, column_em, has_line_for_role) {
-            (RADIUS_FOR_ROLE_EM.., ..) => Self::BothInside,
-            (_, ..COLUMN_FOR_TERM_EM, _) => Self::Neither,
-            (RADIUS_FOR_TERM_EM.., _, true) | (RADIUS_FOR_TERM_EM.., COLUMN_FOR_ROLE_EM.., _) => {
-                Self::RoleBelow
-            }
-            (RADIUS_FOR_TERM_EM.., _, false) => Self::TermInside,
-            (_, COLUMN_FOR_BOTH_EM.., _) => Self::OneLineBelow,
-            (.., true) => Self::TwoLinesBelow,
-            (.., false) => Self::TermBelow,
-        }
-    }
-
-    fn lines_below(self) -> f64 {
-        match self {
-            Self::BothInside | Self::TermInside | Self::Neither => 0.0,
-            Self::RoleBelow | Self::OneLineBelow | Self::TermBelow => 1.0,
-            Self::TwoLinesBelow => 2.0,
+    /// Chooses by the width of a column, as a multiple of the smallest font size.
+    fn new(column_em: f64, has_line_for_role: bool) -> Self {
+        match (column_em, has_line_for_role) {
+            (COLUMN_FOR_BESIDE_EM.., _) => Self::Beside,
+            (..COLUMN_FOR_TERM_EM, _) => Self::Neither,
+            (_, true) => Self::TwoLinesBelow,
+            (_, false) => Self::OneLineBelow,
         }
     }
 }
@@ -363,30 +351,30 @@ struct FontSizes {
 
 /// The font sizes on a page of 1440 × 900.
 const PAGE: FontSizes = FontSizes {
-    value: 34.0,
-    second: 22.0,
-    log: 17.0,
-    title: 17.0,
-    key: 17.0,
+    value: 24.0,
+    second: 17.5,
+    log: 15.5,
+    title: 15.5,
+    key: 15.0,
     small: 14.0,
 };
 
 /// The font sizes on a phone of 390 × 844.
 const PHONE: FontSizes = FontSizes {
-    value: 20.0,
-    second: 18.0,
-    log: 14.5,
-    title: 13.5,
-    key: 14.0,
+    value: 18.0,
+    second: 15.0,
+    log: 14.0,
+    title: 13.0,
+    key: 13.5,
     small: 13.0,
 };
 
 /// The font sizes on a projector of 1280 × 720.
 const PROJECTED: FontSizes = FontSizes {
-    value: 52.0,
-    second: 28.0,
+    value: 40.0,
+    second: 25.0,
     log: 22.0,
-    title: 21.0,
+    title: 22.0,
     key: 22.0,
     small: 20.0,
 };

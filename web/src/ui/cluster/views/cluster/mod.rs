@@ -6,7 +6,7 @@
 //! | part | modules |
 //! |---|---|
 //! | what needs room, and how much it gets | [`layout_needs`], [`proportions`], [`measures`], [`layout`] |
-//! | a node | [`node`], [`node_label`], [`election_timer`] |
+//! | a node | [`node`], [`card_head`], [`node_label`], [`election_timer`] |
 //! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
 //! | the reasons and repairs of an answer to “Why?” | [`reasons`], [`reason_fitting`] |
@@ -21,6 +21,7 @@
 
 mod broken_rules;
 mod caption_focus;
+mod card_head;
 mod catalog;
 mod catalog_browsing;
 mod catalog_footer;

@@ -7,16 +7,15 @@ use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::DisplayState;
+use crate::model::{DisplayState, MenuTarget};
 use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::lesson_focus::{Named, use_named};
-use crate::ui::cluster::views::node_and_message_shapes::node_shape;
-use crate::ui::cluster::views::node_controls::{NodeControls, dots, is_named, within_card};
+use crate::ui::cluster::views::node_controls::NodeControls;
 use crate::words;
 
+use super::card_head::CardHead;
 use super::layout::Layout;
 use super::node_label::NodeLabel;
 
@@ -28,7 +27,7 @@ pub(super) struct NodeProps {
     pub(super) names_only: bool,
     /// What the node's catalog says, for screen readers.
     pub(super) catalog: String,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -44,13 +43,11 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let (look, voice, system) =
         use_view(move |view| (appearance(view, id), view.voice, view.setup.system_kind()));
     let unknown_role = use_view(move |view| unknown_role(view, id));
-    let is_named = use_view(move |view| is_named(view, id));
     let store = use_store();
     let named = use_named();
     let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
         return html! { <g /> };
     };
-    let radius = layout.measures.radius;
     let (role, term) = match unknown_role {
         Some(reason) => (Some(reason.to_owned()), None),
         None => introduced(
@@ -65,25 +62,32 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
     };
-    let menu_at = (center.x + radius * 0.9, center.y - radius * 0.6);
     let NodeControls {
         onclick,
         onkeydown,
         oncontextmenu,
         onmore,
-    } = NodeControls::new(&store, id, menu_at, open_menu);
+    } = NodeControls::new(&store, id, open_menu);
+    let onmore = (!named.hides_logs).then_some(onmore);
+    let head = CardHead {
+        look: &look,
+        shape,
+        label: &label,
+        layout,
+    };
     html! {
-        <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))}
-            tabindex="0" role="button"
-            transform={format!("translate({:.1} {:.1})", center.x, center.y)}
-            aria-label={screen_reader_label(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
-            data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
-            data-term={look.term.to_string()} data-commit={look.commit.to_string()}
-            data-applied={look.applied.to_string()} data-last={look.last.to_string()}
-            {onclick} {onkeydown} {oncontextmenu}>
-            { node_shape(shape, radius) }
-            { label.draw(&look, &layout.measures) }
-            if !named.hides_logs { { dots(id, radius, within_card(radius, layout.measures.head()), onmore) } }
+        <g class={classes!(head.classes(), "at-node")} data-testid={format!("head-{}", id.number())}
+            transform={format!("translate({:.1} {:.1})", center.x, center.y)} {oncontextmenu}>
+            { head.background(onmore.clone()) }
+            <g class={classes!("node", look.state_name(), look.outdated.then_some("outdated"))} tabindex="0" role="button"
+                aria-label={screen_reader_label(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
+                data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
+                data-term={look.term.to_string()} data-commit={look.commit.to_string()}
+                data-applied={look.applied.to_string()} data-last={look.last.to_string()}
+                {onclick} {onkeydown}>
+                { head.node() }
+            </g>
+            { head.texts(onmore) }
         </g>
     }
 }
@@ -94,7 +98,6 @@ fn appearance(view: &View, id: NodeId) -> Option<NodeAppearance> {
     // The terms of different clusters say nothing about each other.
     if view.report().is_some_and(|report| report.is_mixed()) {
         look.outdated = false;
-        look.marks_term = false;
     }
     Some(look)
 }

@@ -9,10 +9,10 @@ use crate::ui::shared::widgets::px;
 use super::layout::Layout;
 
 /// The smallest and the largest letters of the label.
-const FONTS_PX: (f64, f64) = (12.5, 19.0);
+const FONTS_PX: (f64, f64) = (12.0, 16.0);
 
 /// The height of the label, and the length of the tip with which it points at the node.
-const HEIGHT_EM: f64 = 2.9;
+const HEIGHT_EM: f64 = 2.8;
 const TIP_PX: f64 = 8.0;
 
 /// Where a hint may stand. It prefers the place below the node.
@@ -56,17 +56,11 @@ pub(super) fn node_hint(
 fn below(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
     let room = layout.meter_area(node)?;
     let font = (room.width / width_em)
-        .min((room.height - TIP_PX) / HEIGHT_EM)
+        .min((room.height + 2.0 - TIP_PX) / HEIGHT_EM)
         .min(FONTS_PX.1);
-    let tip = Point {
-        x: room.middle().x,
-        y: room.y + TIP_PX - 2.0,
-    };
-    let middle = Point {
-        y: tip.y + HEIGHT_EM * font / 2.0,
-        ..tip
-    };
-    (font >= FONTS_PX.0).then(|| (Area::around(middle, width_em * font, HEIGHT_EM * font), tip))
+    let tip = Point::new(layout.center(node)?.x, room.y + TIP_PX - 2.0);
+    let middle = Point::new(room.middle().x, tip.y + HEIGHT_EM * font / 2.0);
+    (font >= FONTS_PX.0).then(|| (Area::around(middle, room.width, HEIGHT_EM * font), tip))
 }
 
 fn above(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {

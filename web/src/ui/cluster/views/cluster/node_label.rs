@@ -1,168 +1,191 @@
-//! The texts of a node: its name, and its role and term inside it or below it.
+//! The texts in the head of a card: the node's name in its shape, and its role and term beside or below that.
 
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::ui::cluster::views::appearance::NodeAppearance;
-use crate::ui::cluster::views::text_width::text_em;
+use crate::ui::cluster::views::appearance::{NodeAppearance, term_class};
+use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
 use super::layout::Layout;
 use super::measures::{Details, Measures};
 
-/// How much of the gaps beside its column a text may use.
-const OVERHANG_PX: f64 = 4.0;
+/// The font size of a name, and the largest of a role, in radii of the node.
+const NAME_RADII: f64 = 0.7;
+const MAX_ROLE_RADII: f64 = 0.8;
 
-/// A text around a point, from the centre of the node.
-struct Line {
-    text: String,
+/// How far a name moves down to make room for a crown, in radii.
+const BELOW_CROWN_RADII: f64 = 0.26;
+
+/// The distance from the centre of a node to the texts beside it, in radii.
+const BESIDE_RADII: f64 = 1.3;
+
+/// The font size of a term, as a part of that of a role.
+const TERM_SHARE: f64 = 0.88;
+
+/// The distance from the middle of the head to that of either line, as a multiple of the role's font size.
+const HALF_LEADING: f64 = 0.62;
+
+/// The space between a text and the edge of its card.
+const MARGIN_PX: f64 = 4.0;
+
+/// The width that the three dots take from the line of the term, in radii of the node.
+pub(super) const DOTS_RADII: f64 = 0.85;
+
+/// The part of its estimated width that a condensed text keeps. One that would need more condensing is left out.
+const MIN_CONDENSED: f64 = 0.8;
+
+/// The place of a line, from the centre of the node.
+#[derive(Clone, Copy)]
+struct Place {
     x: f64,
     y: f64,
     font: f64,
+    least: f64,
+    room: f64,
+}
+
+/// A text that fits into its place.
+struct Line {
+    text: String,
+    place: Place,
 }
 
 pub(super) struct NodeLabel {
-    name: Line,
+    name: String,
     role: Option<Line>,
     term: Option<Line>,
 }
 
 impl NodeLabel {
-    /// Lays out the texts of a node. A role or a term that is wider than its column is left out.
+    /// Lays out the texts of a node. A role or a term that is too wide for its card is left out.
     pub(super) fn new(
         look: &NodeAppearance,
         role: Option<String>,
         term: Option<String>,
         layout: &Layout,
     ) -> Self {
-        let measures = &layout.measures;
-        let Measures {
-            radius,
-            least,
-            details,
-            ..
-        } = *measures;
-        let room = layout
-            .columns
-            .get(look.node.index())
-            .map_or(0.0, |column| column.width + OVERHANG_PX);
-        let width = |text: &Option<String>| {
-            text.as_ref()
-                .map_or(0.0, |text| (text_em(text) + 0.6) * least)
+        let [first, second] = places(look, layout, role.is_some() && term.is_some());
+        let fitting = |text: Option<String>, place: Place| {
+            let fits = |own: &String| text_em(own) * place.least * MIN_CONDENSED <= place.room;
+            text.filter(fits).map(|text| Line { text, place })
         };
-        // The height, the size of the letters and the widest text are parts of the radius.
-        let inside = |text: Option<String>, (y, font, widest): (f64, f64, f64)| {
-            text.map(|text| Line {
-                x: 0.0,
-                y: y * radius,
-                font: (radius * font.min(widest / text_em(&text))).max(least),
-                text,
-            })
-        };
-        let below = |text: Option<String>, x: f64, line: f64| {
-            text.map(|text| Line {
-                text,
-                x,
-                y: measures.below(line + 0.5),
-                font: least,
-            })
-        };
-        let role_width = width(&role);
-        let term_width = width(&term);
         // Where only one of them has room, it matters more that a node is down or still joining.
         let prefers_role = term.is_none()
             || look.state.is_down()
             || matches!(look.state, DisplayState::Waiting | DisplayState::Outside)
                 && look.term == 0;
-        let second = (0.36, 0.4, 1.5);
-        let placed = match details {
-            Details::BothInside => [
-                inside(role, (0.03, 0.3, 1.72)),
-                inside(term, (0.45, 0.3, 1.3)),
-            ],
-            Details::RoleBelow => [below(role, 0.0, 0.0), inside(term, second)],
-            Details::TwoLinesBelow => [below(role, 0.0, 0.0), below(term, 0.0, 1.0)],
-            Details::OneLineBelow if role_width + term_width <= room + least => [
-                below(role, -term_width / 2.0, 0.0),
-                below(term, role_width / 2.0, 0.0),
-            ],
-            Details::TermInside if prefers_role => [inside(role, second), None],
-            Details::TermInside => [None, inside(term, second)],
-            Details::Neither => [None, None],
-            _ if prefers_role => [below(role, 0.0, 0.0), None],
-            _ => [None, below(term, 0.0, 0.0)],
+        let (role, term) = match layout.measures.details {
+            Details::Neither => (None, None),
+            Details::OneLineBelow if prefers_role => (fitting(role, first), None),
+            Details::OneLineBelow => (None, fitting(term, first)),
+            Details::Beside | Details::TwoLinesBelow => {
+                let term = fitting(term, second);
+                // A role alone would suggest that the node has no term.
+                let role = role.filter(|_| term.is_some() || prefers_role);
+                (fitting(role, first), term)
+            }
         };
-        let lacks_term = term_width - 0.6 * least > room && !prefers_role;
-        let lines = placed
-            .map(|line| line.filter(|line| !lacks_term && text_em(&line.text) * line.font <= room));
-        let (y, font) = match (lines.iter().flatten().any(|line| line.y < radius), details) {
-            (true, Details::BothInside) => (-0.42, 0.5),
-            (true, _) => (-0.3, 0.6),
-            (false, _) => (0.0, 0.72),
-        };
-        let name = Line {
-            text: look.node.to_string(),
-            x: 0.0,
-            y: y * radius,
-            font: (font * radius).max(least),
-        };
-        let [role_line, term_line] = lines;
         Self {
-            name,
-            role: role_line,
-            term: term_line,
+            name: look.node.to_string(),
+            role,
+            term,
         }
     }
 
     pub(super) fn texts(&self) -> Vec<&str> {
-        let lines = [&self.name].into_iter().chain(&self.role).chain(&self.term);
-        lines.map(|line| line.text.as_str()).collect()
+        let lines = self.role.iter().chain(&self.term);
+        let details = lines.map(|line| line.text.as_str());
+        [self.name.as_str()].into_iter().chain(details).collect()
     }
 
-    /// Draws the texts. While the user points at the node, a hint about what a click does replaces its role and term.
-    pub(super) fn draw(&self, look: &NodeAppearance, measures: &Measures) -> Html {
+    /// Draws the name within the node's shape.
+    pub(super) fn name(&self, has_crown: bool, measures: &Measures) -> Html {
+        let radius = measures.radius;
+        let font = (NAME_RADII * radius).min(1.6 * radius / bold_em(&self.name));
+        let y = if has_crown {
+            BELOW_CROWN_RADII * radius
+        } else {
+            0.0
+        };
+        html! { <text class="name" font-size={px(font.max(measures.least))} y={px(y)} dy="0.36em">{ &self.name }</text> }
+    }
+
+    /// Draws the role and the term. While the user points at the node, a hint about what a click does replaces them.
+    pub(super) fn details(&self, look: &NodeAppearance) -> Html {
         let action = words::views::click_action(look.state);
-        let has_two_lines =
-            measures.details == Details::BothInside && self.role.is_some() && self.term.is_some();
+        let has_two_lines = self.role.is_some() && self.term.is_some();
         let hints = action.into_iter().flat_map(|action| {
-            has_two_lines
-                .then(texts::views::click)
-                .into_iter()
-                .chain([action])
+            let lead = has_two_lines.then(texts::views::click);
+            lead.into_iter().chain([action])
         });
-        let click = hints.zip(self.role.iter().chain(&self.term)).map(|(hint, line)| {
-            let font = line.font.min(measures.radius * 1.72 / text_em(hint)).max(measures.least);
-            html! { <text class="click-action" font-size={px(font)} y={px(line.y)} dy="0.36em">{ hint }</text> }
-        });
-        // While nodes are in different terms, each wears the colour of its own.
-        let worn = (look.marks_term && !look.state.is_down()).then_some(look.term);
+        let lines = self.role.iter().chain(&self.term);
+        let click = hints
+            .zip(lines)
+            .map(|(hint, line)| line.place.draw(classes!("click-action"), hint));
+        let term_classes = classes!(
+            "detail",
+            "of-term",
+            (look.term > 0).then(|| term_class(look.term))
+        );
         html! {
-            <g class={classes!(action.map(|_| "has-click-action"))}>
-                { self.name.draw("name", None) }
-                { self.role.as_ref().map(|line| line.draw("detail", None)) }
-                { self.term.as_ref().map(|line| line.draw("detail of-term", worn)) }
+            <g class={classes!("node-details", action.map(|_| "has-click-action"))}>
+                { self.role.as_ref().map(|line| line.place.draw(classes!("detail", "of-role"), &line.text)) }
+                { self.term.as_ref().map(|line| line.place.draw(term_classes, &line.text)) }
                 <>{ for click }</>
             </g>
         }
     }
 }
 
-impl Line {
-    fn draw(&self, class: &'static str, worn: Option<u64>) -> Html {
-        let Self { x, y, font, .. } = *self;
-        let width = (text_em(&self.text) + 0.5) * font;
-        let height = 1.2 * font;
-        // The space separates the lines for screen readers.
+/// The places of the role and of the term. Beside a node, a single line stands in the middle.
+fn places(look: &NodeAppearance, layout: &Layout, has_both: bool) -> [Place; 2] {
+    let measures = &layout.measures;
+    let Measures { radius, least, .. } = *measures;
+    let index = look.node.index();
+    let head = layout.head(index).unwrap_or_default();
+    if measures.details != Details::Beside {
+        return [0.5, 1.5].map(|lines| Place {
+            x: 0.0,
+            y: measures.below(lines),
+            font: measures.detail,
+            least,
+            room: head.width - MARGIN_PX / 2.0,
+        });
+    }
+    let x = BESIDE_RADII * radius;
+    let room = head.right() - layout.center(index).unwrap_or_default().x - x - MARGIN_PX;
+    let font = measures.second.min(MAX_ROLE_RADII * radius).max(least);
+    let offset = if has_both { HALF_LEADING * font } else { 0.0 };
+    let role = Place {
+        x,
+        y: -offset,
+        font,
+        least,
+        room,
+    };
+    let term = Place {
+        y: offset,
+        font: TERM_SHARE * font,
+        room: room - DOTS_RADII * radius,
+        ..role
+    };
+    [role, term]
+}
+
+impl Place {
+    /// Draws a text here. One that is too wide gets smaller letters first, and is then condensed.
+    fn draw(self, class: Classes, text: &str) -> Html {
+        let width_em = text_em(text);
+        let font = self.font.min(self.room / width_em).max(self.least);
+        let length = (width_em * self.least > self.room).then(|| px(self.room));
+        // The space keeps the lines apart in a copied text.
         html! {
             <>
-                <g class={worn.map(|term| format!("worn term-{}", term % 8))}>
-                    if worn.is_some() {
-                        <rect class="box" x={px(x - width / 2.0)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} rx="5" />
-                    }
-                    <text {class} font-size={px(font)} x={px(x)} y={px(y)} dy="0.36em">{ &self.text }</text>
-                </g>
                 { " " }
+                <text {class} font-size={px(font)} x={px(self.x)} y={px(self.y)} dy="0.36em" textLength={length}
+                    lengthAdjust="spacingAndGlyphs">{ text }</text>
             </>
         }
     }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{self, phrase};
-use crate::ui::cluster::views::geometry::Area;
+use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::cluster::why::use_answer;
 use crate::ui::shared::widgets::px;
@@ -19,13 +19,18 @@ use crate::words;
 use super::layout::{Column, Layout};
 use super::measures::LETTERS_IN_ROW;
 
+/// How far a tear reaches to each side of its line, on a wide view and on a phone.
+const TEAR_PX: (f64, f64) = (4.0, 2.5);
+
+/// The distance from one corner of a tear to the next, as a multiple of that.
+const TOOTH_DEPTHS: f64 = 3.6;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct PartitionProps {
     pub(super) layout: Rc<Layout>,
 }
 
-/// An area for each side: solid with a majority of the voters, dashed without. Between them is a
-/// dotted line.
+/// A tear between the sides, each of which says whether it is a majority. Sides that share a node have outlines instead.
 #[component]
 pub(super) fn Partition(props: &PartitionProps) -> Html {
     let layout = &props.layout;
@@ -50,19 +55,30 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
     let cuts = (1..layout.sides.len())
         .filter(|_| bridge(layout).is_none())
         .map(|next| {
-            let at = px(layout.cut_place(next - 1));
+            let at = layout.cut_place(next - 1);
+            let side = layout.sides[next];
+            let depth = if layout.is_narrow() { TEAR_PX.1 } else { TEAR_PX.0 };
             let path = if layout.is_stacked() {
-                format!("M14 {at}H{}", px(layout.size.width - 14.0))
+                tear((side.x, side.right()), depth, |along, across| Point::new(along, at + across))
             } else {
-                format!(
-                    "M{at} {}V{}",
-                    px(layout.sides[next].y + 12.0),
-                    px(layout.sides[next].bottom() - 10.0)
-                )
+                tear((side.y, side.bottom()), depth, |along, across| Point::new(at + across, along))
             };
             html! { <path key={next} class={classes!("cut-line", is_in_the_way.then_some("in-the-way"))} d={path} /> }
         });
     html! { <g class={classes!("partition", bridge(layout).map(|_| "bridged"))}><g>{ for sides }</g><g>{ for cuts }</g></g> }
+}
+
+/// A zigzag over a span. `place` gives the point at a distance along the span and across it.
+fn tear((start, end): (f64, f64), depth: f64, place: impl Fn(f64, f64) -> Point) -> String {
+    let distances = std::iter::successors(Some(start + depth), |along| {
+        Some(along + TOOTH_DEPTHS * depth)
+    });
+    let corners = distances
+        .take_while(|along| *along <= end - depth)
+        .zip([depth, -depth].into_iter().cycle())
+        .map(|(along, across)| place(along, across))
+        .map(|Point { x, y }| format!("{x:.1} {y:.1}"));
+    format!("M{}", Vec::from_iter(corners).join("L"))
 }
 
 /// The column of the node that reaches both sides, if it stands between them.

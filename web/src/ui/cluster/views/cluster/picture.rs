@@ -8,10 +8,10 @@ use glassraft_run::KeyIndex;
 use glassraft_world::EventId;
 use yew::prelude::*;
 
+use crate::model::MenuTarget;
 use crate::session::{LessonView, use_store, use_view};
 use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
 use crate::ui::cluster::views::lesson_focus::use_named;
@@ -24,7 +24,7 @@ use super::caption_focus::caption_focus;
 use super::catalog_browsing::{Controls, Scroller, controls_em};
 use super::catalog_footer::CatalogFooter;
 use super::catalog_table::spoken_table;
-use super::column::Columns;
+use super::column::{Columns, selection_frame};
 use super::content::{Browsing, Content, Interest};
 use super::election_timer::ElectionTimer;
 use super::first_click::FirstClick;
@@ -63,9 +63,12 @@ pub(in crate::ui::cluster::views) struct ClusterPictureProps {
     /// The message that the user points at, or whose menu is open.
     #[prop_or_default]
     pub(in crate::ui::cluster::views) selected: Option<EventId>,
+    /// The node whose menu is open.
+    #[prop_or_default]
+    pub(in crate::ui::cluster::views) selected_node: Option<NodeId>,
     /// Called with the message under the pointer.
     pub(in crate::ui::cluster::views) on_point: Callback<Option<EventId>>,
-    pub(in crate::ui::cluster::views) open_menu: Callback<OpenMenu>,
+    pub(in crate::ui::cluster::views) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -131,6 +134,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                 <Node key={node.number()} {node} layout={Rc::clone(layout)} names_only={props.names_only}
                     catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
+            <g>{ props.selected_node.and_then(|node| selection_frame(layout, node)) }</g>
             <g>if let Some((fit, answer)) = fitted { <Reasons layout={Rc::clone(layout)} {answer} {fit} /> }</g>
             // Keys, wires and messages follow after the nodes in the order of the Tab key.
             if real_cluster.is_none() {

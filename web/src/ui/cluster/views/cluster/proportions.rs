@@ -23,32 +23,32 @@ pub(super) struct Proportions {
 }
 
 impl Proportions {
-    /// Whether a node that its column makes too small for its role gets a line for the role below it.
+    /// Whether a column that is too narrow for the role beside its node gets a line for the role below it.
     pub(super) fn has_line_for_role(&self) -> bool {
-        self.radius >= RADIUS_FOR_ROLE_EM
+        self.radius >= RADIUS_WITH_ROLE_EM
     }
 }
 
-/// The smallest radius of a node that has room for both its role and its term.
-pub(super) const RADIUS_FOR_ROLE_EM: f64 = 2.4;
+/// Proportions with a smaller radius are those of a view that has no height for a line with the role.
+const RADIUS_WITH_ROLE_EM: f64 = 1.5;
 
 /// The proportions of a view that has enough height.
 pub(super) const USUAL: Proportions = Proportions {
     lanes: 4,
-    radius: 2.5,
-    meter: 4.45,
-    log_rows: 5,
-    log_pitch: 1.8,
+    radius: 1.7,
+    meter: 3.8,
+    log_rows: 6,
+    log_pitch: 1.9,
     catalog_rows: 3,
-    catalog_pitch: 1.8,
+    catalog_pitch: 1.9,
     zoom: 1.0,
 };
 
 /// The proportions for views that are too low for [`USUAL`], the highest first. The first fills a projector of 1280 × 720.
 #[rustfmt::skip] // One choice a line reads as the table that it is.
 const LOWER: [Proportions; 10] = [
-    Proportions { lanes: 4, radius: 2.45, meter: 4.42, log_rows: 4, log_pitch: 1.64, catalog_rows: 3, catalog_pitch: 1.63, zoom: 1.0 },
-    Proportions { lanes: 4, radius: 2.45, meter: 3.2, log_rows: 4, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.55, zoom: 1.0 },
+    Proportions { lanes: 4, radius: 1.6, meter: 3.3, log_rows: 6, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.63, zoom: 1.0 },
+    Proportions { lanes: 4, radius: 1.6, meter: 3.2, log_rows: 4, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.55, zoom: 1.0 },
     Proportions { lanes: 4, radius: 1.3, meter: 3.2, log_rows: 4, log_pitch: 1.45, catalog_rows: 3, catalog_pitch: 1.45, zoom: 1.0 },
     Proportions { lanes: 4, radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.4, catalog_rows: 2, catalog_pitch: 1.45, zoom: 1.0 },
     Proportions { lanes: 2, radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.35, catalog_rows: 2, catalog_pitch: 1.4, zoom: 1.0 },
@@ -139,13 +139,13 @@ impl ZoomLimits {
             },
             DisplayKind::Page => Self {
                 max_zoom: PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0),
-                log_rows: 7,
+                log_rows: 6,
                 catalog_rows: 4,
                 enlarged_catalog_rows: 12,
             },
             DisplayKind::Projected => Self {
                 max_zoom: size.width / PROJECTED_WIDTH_EM / least_font(kind, size),
-                log_rows: 5,
+                log_rows: 6,
                 catalog_rows: 3,
                 enlarged_catalog_rows: 8,
             },

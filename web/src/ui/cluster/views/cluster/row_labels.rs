@@ -1,10 +1,12 @@
-//! The labels on the left of the columns: the indexes of the logs, and the keys of the catalogs.
+//! The labels on the left of the columns: the indexes of the logs and the keys of the catalogs, each below its title.
 
 use std::rc::Rc;
 
 use glassraft_component::component;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
+use crate::session::use_view;
 use crate::texts;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
@@ -16,9 +18,6 @@ use super::layout::{Layout, Row};
 
 /// The maximum length of a key in its tooltip.
 const MAX_TITLE_CHARS: usize = 400;
-
-/// The width of each letter of a key.
-const KEY_LETTER_EM: f64 = 0.605;
 
 /// The most lines of a key, and the height of each.
 const MAX_LINES: usize = 3;
@@ -45,10 +44,15 @@ pub(super) fn RowLabels(props: &RowLabelsProps) -> Html {
     } else {
         asking.as_ref()
     };
-    let rows = layout
-        .rows
-        .iter()
-        .map(|row| names(layout, content, row, for_keys));
+    let of_catalogs = match use_view(|view| view.setup.system_kind()) {
+        _ if content.keys.are_services => texts::views::services(),
+        // In Consul, “catalog” means the list of services.
+        SystemKind::Consul => texts::views::keys(),
+        _ => texts::views::catalog(),
+    };
+    let rows = layout.rows.iter().map(|row| html! {
+        <g>{ titles(layout, content, row, of_catalogs) }{ names(layout, content, row, for_keys) }</g>
+    });
     html! { <g class={classes!("names", content.keys.are_services.then_some("services"))}>{ for rows }</g> }
 }
 
@@ -67,18 +71,37 @@ fn room(layout: &Layout) -> f64 {
         }
 }
 
+/// The titles of the logs and of the catalogs, where they have room.
+fn titles(layout: &Layout, content: &Content, row: &Row, of_catalogs: &'static str) -> Html {
+    let measures = &layout.measures;
+    let title = |class: &'static str, text: &'static str, (bottom, height): (f64, f64)| {
+        let sizes = (measures.least, measures.title.min(height));
+        let font = fitting_font(text_em(text), room(layout), sizes)?;
+        Some(html! {
+            <text class={classes!("title", class)} x={px(right_edge(layout))} y={px(bottom - 0.2 * font)} font-size={px(font)}>
+                { text }
+            </text>
+        })
+    };
+    let above_keys = if content.rows.is_empty() {
+        f64::MAX
+    } else {
+        measures.catalog_gap
+    };
+    html! {
+        <>
+            if !content.rows.is_empty() { { title("of-logs", texts::views::log(), (row.log, f64::MAX)) } }
+            if layout.has_catalogs { { title("of-catalogs", of_catalogs, (row.catalog, above_keys)) } }
+        </>
+    }
+}
+
 fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>) -> Html {
     let measures = &layout.measures;
-    let title = texts::views::log();
-    let title_font = fitting_font(
-        bold_em(title),
-        room(layout),
-        (measures.least, measures.title),
-    );
     let indexes = content
         .rows
         .iter()
-        .filter_map(|own| index(layout, row, own));
+        .filter_map(|own| index(layout, row, own, content.is_subject(own)));
     let labelled = content.keys.rows.iter().zip(key_labels(layout, content));
     let keys = labelled.map(|(key, label)| {
         let name = key_name(layout, row, key, &label);
@@ -103,9 +126,6 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
     });
     html! {
         <g>
-            if !content.rows.is_empty() && let Some(font) = title_font {
-                <text class="title" x={px(layout.indent())} y={px(row.log - font * 0.35)} font-size={px(font)}>{ title }</text>
-            }
             <g class="index">{ for indexes }</g>
             <>{ for keys }</>
         </g>
@@ -113,14 +133,15 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
 }
 
 /// The indexes in a row. A long range gives up its start, which follows from the row above.
-fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
+fn index(layout: &Layout, nodes: &Row, row: &LogRow, is_subject: bool) -> Option<Html> {
     let sizes = (layout.measures.least, row.font?);
     let last = row.indexes.end();
     [words::views::indexes(&row.indexes), format!("–{last}")].into_iter().find_map(|text| {
         let font = fitting_font(text_em(&text), room(layout), sizes)?;
         let y = nodes.log + row.y + row.height / 2.0;
         Some(html! {
-            <text data-beside={last.to_string()} x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text>
+            <text class={is_subject.then_some("subject-row")} data-beside={last.to_string()} x={px(right_edge(layout))} y={px(y)}
+                dy="0.36em" font-size={px(font)}>{ text }</text>
         })
     })
 }
@@ -156,9 +177,8 @@ fn typeset<'a>(layout: &Layout, key: &CardRow, label: &'a str) -> Typeset<'a> {
     let measures = &layout.measures;
     let room = room(layout);
     let (style, em): (_, fn(&str) -> f64) = match key.kind {
-        _ if layout.is_narrow() => ("slim", text_em),
-        Some(_) => ("object", bold_em),
-        None => ("", |text| texts::width(text) as f64 * KEY_LETTER_EM),
+        Some(_) if !layout.is_narrow() => ("object", bold_em),
+        _ => ("", text_em),
     };
     let height = measures.catalog_height * (key.span.1 - key.span.0);
     let font = (room / em(label))

@@ -12,23 +12,23 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
+use crate::model::MenuTarget;
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, Voice, knowledge};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::lesson_focus::Named;
 use crate::ui::cluster::views::message_button::on_activation;
-use crate::ui::cluster::views::node_and_message_shapes::{hatch, node_shape};
-use crate::ui::cluster::views::node_controls::{NodeControls, dots, within_card};
+use crate::ui::cluster::views::node_and_message_shapes::hatch;
+use crate::ui::cluster::views::node_controls::NodeControls;
 use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::cluster::views::wrapped_text::{LEADING, line, paragraph, widest, wrap};
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::catalog_footer::catalog_title;
+use super::card_head::CardHead;
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, NodeContent};
 use super::election_timer::ring;
@@ -47,7 +47,7 @@ pub(in crate::ui::cluster::views) struct KnownPictureProps {
     pub(in crate::ui::cluster::views) size: Size,
     pub(in crate::ui::cluster::views) kind: DisplayKind,
     #[prop_or_default]
-    pub(in crate::ui::cluster::views) open_menu: Callback<OpenMenu>,
+    pub(in crate::ui::cluster::views) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -75,7 +75,6 @@ pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> 
             { hatch() }
             <Columns layout={Rc::clone(layout)} content={Rc::clone(content)} on_entry={Callback::noop()} asking={Asking::default()} />
             <RowLabels layout={Rc::clone(layout)} content={Rc::clone(content)} asking={None} />
-            <g class="names">{ catalog_title(content, texts::views::catalog()) }</g>
             { own_node(&store, &known, alone, content, timer, &props.open_menu) }
             <g>{ for known.peers.iter().filter_map(|other| peer(&store, other, &known, content)) }</g>
             { arrivals(&known, alone, system, layout) }
@@ -150,12 +149,11 @@ fn own_node(
     alone: &Frame,
     content: &Content,
     timer: Option<f64>,
-    open_menu: &Callback<OpenMenu>,
+    open_menu: &Callback<MenuTarget>,
 ) -> Option<Html> {
     let layout = &content.layout;
     let id = known.own.node;
     let center = layout.center(id.index())?;
-    let radius = layout.measures.radius;
     let look = NodeAppearance::of(alone, &known.own);
     let facts = [
         role(&look, Voice::Technical, SystemKind::Raft),
@@ -182,7 +180,7 @@ fn own_node(
         .vote
         .map(|candidate| Status::of_vote(id, candidate));
     let room = layout.meter_area(id.index())?;
-    let (ring_radius, thickness) = ring(layout, id);
+    let (ring_radius, thickness) = ring(&layout.measures);
     let is_follower = known.own.role() == Some(Role::Follower);
     let timer = if is_follower { timer } else { None };
     let NodeControls {
@@ -190,15 +188,23 @@ fn own_node(
         onkeydown,
         oncontextmenu,
         onmore,
-    } = NodeControls::new(store, id, (center.x + radius, center.y), open_menu);
+    } = NodeControls::new(store, id, open_menu);
+    let head = CardHead {
+        look: &look,
+        shape: look.state,
+        label: &label,
+        layout,
+    };
     Some(html! {
         <g class="witness" data-testid="witness">
-            <g class={classes!("node", "own-node", look.state_name())} tabindex="0" role="button" aria-label={texts::series(said).text()}
-                transform={format!("translate({:.1} {:.1})", center.x, center.y)} {onclick} {onkeydown} {oncontextmenu}>
+            <g class={head.classes()} transform={format!("translate({:.1} {:.1})", center.x, center.y)} {oncontextmenu}>
+                { head.background(Some(onmore.clone())) }
                 <g class="ring" stroke-width={px(thickness)}>{ timer.map(|part| arc(ring_radius, part)) }</g>
-                { node_shape(look.state, radius) }
-                { label.draw(&look, &layout.measures) }
-                { dots(id, radius, within_card(radius, layout.measures.head()), onmore) }
+                <g class={classes!("node", "own-node", look.state_name())} tabindex="0" role="button"
+                    aria-label={texts::series(said).text()} {onclick} {onkeydown}>
+                    { head.node() }
+                </g>
+                { head.texts(Some(onmore)) }
             </g>
             { vote.and_then(|status| status_label::draw(status, None, id, &layout.measures, room, None)) }
         </g>
@@ -227,7 +233,13 @@ fn peer(store: &Store, peer: &Peer, known: &Knowledge, content: &Content) -> Opt
                 let lines = wrap(text, room.width / font - 0.4);
                 let height = lines.len() as f64 * LEADING * font;
                 let fits = widest(&lines) * font <= room.width && height <= room.height;
-                fits.then(|| paragraph(&lines, (center.x, room.middle().y - height / 2.0), font))
+                fits.then(|| {
+                    paragraph(
+                        &lines,
+                        (column.middle(), room.middle().y - height / 2.0),
+                        font,
+                    )
+                })
             })
     });
     let mut said = vec![knowledge::see(peer.node).text(), contact[0].clone()];

@@ -11,7 +11,7 @@ use super::measures::Measures;
 use super::status::Status;
 
 /// The space around the words, in em.
-const PADDING_EM: f64 = 0.9;
+const PADDING_EM: f64 = 0.3;
 
 /// Draws the longest form that can be read at the bottom of the area between a node and its log.
 pub(super) fn draw(
@@ -27,7 +27,10 @@ pub(super) fn draw(
     let usual = measures.status - 2.0;
     let height = Some(usual.min(front.height - 1.0).max(lowest))
         .filter(|own| *own <= usual.min(front.height + 2.0))?;
-    let sizes = (measures.least, (height * 0.75).max(measures.least));
+    let sizes = (
+        measures.least,
+        measures.log.min(height * 0.75).max(measures.least),
+    );
     let texts = status.forms(node, fault);
     let (text, font) = texts.iter().find_map(|text| {
         Some((
@@ -42,7 +45,7 @@ pub(super) fn draw(
         <g class={classes!("node-status", status.class(), onclick.is_some().then_some("asks"))}
             data-testid={format!("status-{}", node.number())} {onclick}>
             <title>{ texts[0].clone() }</title>
-            <rect x={px(x - width / 2.0)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
+            <rect x={px(x - width / 2.0)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} />
             <text x={px(x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ text.clone() }</text>
         </g>
     })

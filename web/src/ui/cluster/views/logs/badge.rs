@@ -4,13 +4,12 @@ use glassraft_base::NodeId;
 use glassraft_component::component;
 use yew::prelude::*;
 
+use crate::model::MenuTarget;
 use crate::session::{use_store, use_view};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
 use super::super::appearance::{NodeAppearance, role};
-use super::super::geometry::Point;
 use super::super::node_and_message_shapes::node_shape;
 use super::super::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
 use super::super::text_width::text_em;
@@ -25,20 +24,15 @@ const MENU_RADIUS_PX: f64 = 15.0;
 #[derive(PartialEq, Properties)]
 pub(super) struct BadgeProps {
     pub(super) node: NodeId,
-    /// Where the badge is in the picture. It is drawn around the origin.
-    pub(super) center: Point,
     pub(super) radius: f64,
     pub(super) least_font: f64,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
 pub(super) fn Badge(props: &BadgeProps) -> Html {
     let BadgeProps {
-        node: id,
-        center,
-        radius,
-        ..
+        node: id, radius, ..
     } = *props;
     let store = use_store();
     let (look, voice, system) = use_view(move |view| {
@@ -57,7 +51,7 @@ pub(super) fn Badge(props: &BadgeProps) -> Html {
         onkeydown,
         oncontextmenu,
         onmore,
-    } = NodeControls::new(&store, id, (center.x + radius, center.y), &props.open_menu);
+    } = NodeControls::new(&store, id, &props.open_menu);
     let name = id.to_string();
     let hint = words::views::click_hint(look.state).map(str::to_owned);
     let said = [name.clone(), role(&look, voice, system)]

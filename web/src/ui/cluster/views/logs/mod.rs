@@ -28,10 +28,10 @@ use glassraft_world::{EventId, PeerProgress};
 use yew::prelude::*;
 
 use crate::browser::Size;
+use crate::model::MenuTarget;
 use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::entry_texts::EntryId;
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::shared::widgets::{PtrEq, px};
 
@@ -64,7 +64,7 @@ pub(super) struct LogsPictureProps {
     #[prop_or_default]
     pub(super) on_point: Callback<Option<EventId>>,
     #[prop_or_default]
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 /// What the layout depends on. Comparing it in every animation frame reads no log.
@@ -136,7 +136,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
         html! {
             <g key={node.number()} transform={format!("translate({:.1} {:.1})", center.x, center.y)}>
                 <BadgeTimer {node} {radius} />
-                <Badge {node} {center} {radius} least_font={heights.least} open_menu={props.open_menu.clone()} />
+                <Badge {node} {radius} least_font={heights.least} open_menu={props.open_menu.clone()} />
             </g>
         }
     });

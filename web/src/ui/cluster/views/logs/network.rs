@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::model::{MenuTarget, MessageFlag, as_shown};
 use crate::session::use_view;
 use crate::texts::{self, phrase};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
@@ -126,7 +125,7 @@ pub(super) struct FlightsProps {
     pub(super) lane: Lane,
     pub(super) shows_all: bool,
     pub(super) on_point: Callback<Option<EventId>>,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 /// The messages in flight. Each is rendered once, and then only moved.
@@ -175,7 +174,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
             (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
         );
-        let open_menu = props.open_menu.reform(move |target: MenuTarget| OpenMenu::new(target, (x + 10.0, y + 10.0)));
+        let open_menu = props.open_menu.clone();
         let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed);
         html! {
             <g key={sent.0} {class}>

@@ -10,9 +10,9 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
+use crate::model::MenuTarget;
 use crate::session::{View, use_view};
 use crate::texts::{phrase, roles};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::shared::widgets::px;
 use crate::words::roles::station;
 
@@ -26,7 +26,7 @@ pub(super) struct RolesPictureProps {
     pub(super) size: Size,
     pub(super) kind: DisplayKind,
     #[prop_or_default]
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 /// The paper's three roles, and the other stations that apply at the moment.

@@ -8,9 +8,9 @@ use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::browser::{Size, set_style};
+use crate::model::MenuTarget;
 use crate::session::{use_store, use_view};
 use crate::texts::{self, Voice};
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::node_and_message_shapes::{cross, node_shape};
@@ -35,7 +35,7 @@ pub(super) struct TokenProps {
     /// The event of the node's last transition, and the points of that arrow if it is drawn.
     pub(super) event: Option<EventId>,
     pub(super) way: Option<[Point; 4]>,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -108,7 +108,7 @@ pub(super) fn Token(props: &TokenProps) -> Html {
         onkeydown,
         oncontextmenu,
         onmore,
-    } = NodeControls::new(&store, id, (at.x + radius, at.y), &props.open_menu);
+    } = NodeControls::new(&store, id, &props.open_menu);
     html! {
         <g class={classes!("node", look.state_name())} tabindex="0" role="button" transform={format!("translate({:.1} {:.1})", at.x, at.y)}
             aria-label={texts::series(said).text()} data-testid={format!("node-{}", id.number())} data-role={look.state_name()}

@@ -14,7 +14,7 @@ use super::super::layout::Layout;
 use super::super::measures::{LETTERS_IN_ROW, ROW_EM};
 use super::listing::Listing;
 
-/// A value has the index of its entry beside it if that leaves it this much room, and otherwise only a stripe of colour.
+/// A value has the index of its entry beside it if that leaves it this much room.
 const WIDTH_BESIDE_INDEX_EM: f64 = 5.5;
 
 /// How much wider bold letters can be.
@@ -29,7 +29,7 @@ pub(in crate::ui::cluster::views) struct ShownKeys {
     /// Whether the rows are services of Consul instead of keys.
     pub(in crate::ui::cluster::views) are_services: bool,
     pub(in crate::ui::cluster::views) listing: Listing,
-    /// The width and the size of the letters of the marks that name entries, unless there is only room for their colours.
+    /// The width and the size of the letters of the marks that name entries, if they have room.
     pub(in crate::ui::cluster::views) mark: Option<(f64, f64)>,
 }
 

@@ -1,12 +1,12 @@
-//! The texts of the log entries, which have one format and one size of letters throughout a picture.
+//! The texts of the log entries, which have one size of letters throughout a picture.
 
 use std::collections::BTreeMap;
 
-use glassraft_explanation::narration::{Subject, writes_number};
+use glassraft_explanation::narration::{Subject, writes_need_keys, writes_number};
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 
-use crate::ui::cluster::entry_texts::{key_lengths, keyed_value};
+use crate::ui::cluster::entry_texts::{keyed_value, value};
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::words::KnownKeys;
 
@@ -24,12 +24,19 @@ const TELLING_CHARS: usize = 8;
 /// The room that the term needs beyond the margin of an entry.
 const TERM_EM: f64 = 1.5;
 
+/// An entry shows its whole key or none of it, and no column has room for more characters than this.
+const WHOLE_KEY_CHARS: usize = 80;
+
+/// How far the letters may shrink to make room for the keys or for the term.
+const MIN_SHRUNK: f64 = 0.8;
+
 pub(super) struct Lettering {
     pub(super) known_keys: KnownKeys,
     width: f64,
     least: f64,
-    /// How much of its key each command shows, and the size of its letters.
-    key_chars: usize,
+    /// A command shows its key if that has fewer bytes than this, so that keys of one length fare alike.
+    too_long_key: usize,
+    /// The size of the letters.
     size: f64,
 }
 
@@ -40,7 +47,7 @@ impl Lettering {
             known_keys,
             width,
             least,
-            key_chars: 0,
+            too_long_key: 0,
             size: least,
         }
     }
@@ -77,27 +84,35 @@ impl Lettering {
             Subject::Empty(_) => false,
             subject => !frame.is_background(&subject),
         });
-        let widest_em = |key_chars, chars| {
-            commands
-                .values()
-                .map(|entry| text_em(&text(entry, &self.known_keys, key_chars, chars)) + 0.3)
-                .fold(1.0, f64::max)
-        };
         let telling = spelled
             .iter()
             .map(|value| value.chars().count())
             .fold(TELLING_CHARS, usize::max);
-        self.key_chars = match *key_lengths(frame) {
-            [long, _] if (widest_em(long, MAX_CHARS) + TERM_EM) * usual <= self.width => long,
-            [_, short] if widest_em(short, telling) * self.smallest(usual) <= self.width => short,
-            _ => 0,
+        let shrunk = (usual * MIN_SHRUNK).max(self.least);
+        let width_em = |text: String| text_em(&text) + 0.3;
+        let lacks_room = |entry: &&&LogEntry| {
+            width_em(keyed_value(
+                entry,
+                &self.known_keys,
+                WHOLE_KEY_CHARS,
+                telling,
+            )) * shrunk
+                > self.width
         };
-        let widest = widest_em(self.key_chars, MAX_CHARS);
-        let beside_term = fitting_font(
-            widest + TERM_EM,
-            self.width,
-            (self.smallest(usual).max(usual * 0.8), usual),
-        );
+        self.too_long_key = if writes_need_keys(frame) {
+            let lengths = commands
+                .values()
+                .filter(lacks_room)
+                .filter_map(|entry| key_length(entry));
+            lengths.min().unwrap_or(usize::MAX)
+        } else {
+            0
+        };
+        let widths = commands
+            .values()
+            .map(|entry| width_em(self.text(entry, MAX_CHARS)));
+        let widest = widths.fold(1.0, f64::max);
+        let beside_term = fitting_font(widest + TERM_EM, self.width, (shrunk, usual));
         self.size = beside_term
             .unwrap_or(self.width / widest)
             .min(usual)
@@ -117,20 +132,29 @@ impl Lettering {
         row.font?;
         let mut cuts = (MIN_CHARS..=MAX_CHARS)
             .rev()
-            .map(|chars| text(entry, &self.known_keys, self.key_chars, chars));
+            .map(|chars| self.text(entry, chars));
         cuts.find_map(|cut| {
             self.font(&cut, (self.size, self.size))
                 .map(|font| (cut, font))
         })
     }
+
+    /// The text of a command with so many characters of its value. A number without its key keeps the arrow, so that it is not taken for
+    /// an index or a term.
+    fn text(&self, entry: &LogEntry, chars: usize) -> String {
+        if key_length(entry).is_some_and(|length| length < self.too_long_key) {
+            return keyed_value(entry, &self.known_keys, WHOLE_KEY_CHARS, chars);
+        }
+        let text = value(entry, &self.known_keys, chars);
+        if writes_number(&Subject::of_entry(entry)) {
+            format!("←{text}")
+        } else {
+            text
+        }
+    }
 }
 
-/// A number without its key keeps the arrow, so that it is not taken for an index or a term.
-fn text(entry: &LogEntry, known: &KnownKeys, key_chars: usize, chars: usize) -> String {
-    let text = keyed_value(entry, known, key_chars, chars);
-    if key_chars == 0 && writes_number(&Subject::of_entry(entry)) {
-        format!("←{text}")
-    } else {
-        text
-    }
+fn key_length(entry: &LogEntry) -> Option<usize> {
+    let subject = Subject::of_entry(entry);
+    subject.written_key().or(entry.read_key()).map(<[u8]>::len)
 }

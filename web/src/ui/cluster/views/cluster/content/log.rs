@@ -89,10 +89,13 @@ fn terms(node: &NodeFrame, first: u64, mut last: u64) -> Vec<Option<u64>> {
     terms
 }
 
-/// How far below the top of the log the last applied entry is. `None` if the node has applied nothing, or is down.
+/// How far below the top of the log the last applied entry is. `None` unless the node runs and has yet to apply a committed entry.
 pub(super) fn applied(node: &NodeFrame, rows: &[LogRow]) -> Option<f64> {
     node.role()?;
-    let index = node.applied_index().min(node.last_index());
+    let index = node.applied_index();
+    if index >= node.commit.min(node.last_index()) {
+        return None;
+    }
     let row = rows.iter().find(|row| row.indexes.contains(&index))?;
     let first = row.indexes.start();
     let last = row.indexes.end();

@@ -58,7 +58,7 @@ pub(super) struct NodeContent {
     pub(super) outdated: bool,
     /// The node's cell in each row of the logs.
     pub(super) cells: Vec<Option<Cell>>,
-    /// How far below the top of the log the last applied entry is.
+    /// How far below the top of the log the last applied entry is, if committed entries follow it.
     pub(super) applied: Option<f64>,
     /// The node's value for each shown key.
     pub(super) values: Vec<ShownValue>,
@@ -84,6 +84,12 @@ pub(super) struct Interest<'a> {
 }
 
 impl Content {
+    /// Whether a row of the logs is that of the entry that the caption is about.
+    pub(super) fn is_subject(&self, row: &LogRow) -> bool {
+        self.subject
+            .is_some_and(|index| row.indexes == (index..=index))
+    }
+
     /// What the catalog of a node says, for screen readers. Enlarged catalogs are left to their table.
     pub(super) fn spoken(&self, node: NodeId) -> String {
         let Some(node) = self.nodes.iter().find(|own| own.node == node) else {
@@ -135,9 +141,11 @@ impl Content {
         let height = wanted_rows
             .as_ref()
             .map_or(0.0, |rows| rows.least_height(least));
-        // A wide column keeps room for the term and for the mark of the last applied entry.
-        let margin = 2.0 * inset(narrowest) + (narrowest * 0.2 - 16.0).clamp(0.0, 26.0);
-        let mut lettering = Lettering::new(narrowest - margin, least, KnownKeys::of(frame));
+        let mut lettering = Lettering::new(
+            narrowest - 2.0 * inset(narrowest),
+            least,
+            KnownKeys::of(frame),
+        );
         let mut spelled = entries.values.clone();
         spelled.retain(|value| {
             wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)

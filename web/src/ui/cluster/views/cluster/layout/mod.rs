@@ -10,7 +10,7 @@ use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 use crate::ui::cluster::views::geometry::{Area, Point};
 
-use super::measures::Measures;
+use super::measures::{Details, Measures};
 
 /// The rows that a log keeps when it gives rows to catalogs that have more keys than room.
 const MIN_SHARED_LOG_ROWS: usize = 4;
@@ -34,8 +34,11 @@ const PHONE_TITLE_INSET_PX: f64 = 6.0;
 const METER_INSET_PX: f64 = 4.0;
 const PHONE_METER_INSET_PX: f64 = 1.0;
 
+/// How much further a node with its role beside it stands from the left edge of its card than from the top.
+const NODE_INDENT_PX: f64 = 1.0;
+
 /// The space above and below a meter.
-const METER_GAP_PX: f64 = 1.5;
+const METER_GAP_PX: f64 = 3.0;
 
 /// On a page, the font of a side's title exceeds that of a key by at most this much.
 const MAX_TITLE_OVER_KEY_PX: f64 = 1.0;
@@ -69,6 +72,8 @@ pub(in crate::ui::cluster::views) struct Needs {
     pub(super) hides_logs: bool,
     /// Whether a line at the top says that the nodes break rules.
     pub(super) is_modified: bool,
+    /// Whether a node is in a joint configuration, so that its meter has two majorities to count.
+    pub(super) has_two_majorities: bool,
     /// The width of the longest key that the text beside the picture names.
     pub(super) key_em: f64,
     /// The height that a log needs for the entries that must stay in sight.
@@ -234,8 +239,23 @@ impl Layout {
 
     /// The centre of a node.
     pub(super) fn center(&self, node: usize) -> Option<Point> {
-        let x = self.columns.get(node)?.middle();
+        let column = self.columns.get(node)?;
+        let x = match self.measures.details {
+            Details::Beside => column.x + self.measures.head() + NODE_INDENT_PX,
+            _ => column.middle(),
+        };
         Some(Point::new(x, self.row_of(node)?.center))
+    }
+
+    /// The head of a node's card, which holds its shape, its role and its term.
+    pub(super) fn head(&self, node: usize) -> Option<Area> {
+        let column = self.columns.get(node)?;
+        Some(Area {
+            x: column.x,
+            y: self.row_of(node)?.card,
+            width: column.width,
+            height: self.measures.head() + self.measures.foot(),
+        })
     }
 
     /// The size of the letters in the title of a side.

@@ -20,11 +20,14 @@ const ROOMY_COLUMN_PX: f64 = 80.0;
 const LOWEST_SIDE_PX: f64 = 170.0;
 
 /// The space between two sides of a partition, on a wide view and on a phone.
-const CUT_PX: (f64, f64) = (48.0, 8.0);
+const CUT_PX: (f64, f64) = (26.0, 8.0);
 
 /// The padding inside the box of a side, on a wide view and on a phone.
-const SIDE_PADDING_PX: (f64, f64) = (9.0, 1.5);
+const SIDE_PADDING_PX: (f64, f64) = (4.0, 1.5);
 const MAX_LOG_ROWS: usize = 10;
+
+/// How much higher the meters are while one of them counts two majorities.
+const TWO_MAJORITIES_FACTOR: f64 = 1.9;
 
 /// The most rows of a log in a lesson in which nothing has been written.
 const MAX_IDLE_ROWS: usize = 3;
@@ -54,7 +57,7 @@ const STACKED_TOP_PX: f64 = 1.0;
 const ROUNDING_TOLERANCE_PX: f64 = 0.01;
 
 /// The space below a catalog, on a wide view and on a phone.
-const CATALOG_PADDING_PX: (f64, f64) = (3.0, 2.0);
+const CATALOG_PADDING_PX: (f64, f64) = (6.0, 3.0);
 
 /// The height of the lines about the end of a student's program, as a multiple of the font size of a note.
 const PROGRAM_END_FONTS: f64 = 3.0;
@@ -76,7 +79,7 @@ const PHONE_RIGHT_MARGIN_PX: f64 = 2.0;
 const WIRE_MARGIN_PX: f64 = 8.0;
 
 /// The width of the labels on a page, as a part of the view's width.
-const PAGE_LABELS_SHARE: f64 = 0.122;
+const PAGE_LABELS_SHARE: f64 = 0.11;
 const MIN_PAGE_LABELS_PX: f64 = 104.0;
 const MAX_PAGE_LABELS_PX: f64 = 140.0;
 const PAGE_RIGHT_MARGIN_PX: f64 = 14.0;
@@ -274,6 +277,9 @@ impl Plan<'_> {
         proportions.lanes = proportions.lanes.min(self.needs.nodes.max(1));
         if self.is_split && proportions.lanes > MIN_LANES_BELOW_TITLE {
             proportions.lanes -= 1;
+        }
+        if self.needs.has_two_majorities {
+            proportions.meter *= TWO_MAJORITIES_FACTOR;
         }
         let mut measures = Measures::new(self.kind, self.size, column, proportions);
         measures.log_height = measures.log_height.max(self.needs.log_height);

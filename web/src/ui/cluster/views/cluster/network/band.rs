@@ -7,9 +7,7 @@ use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
 use crate::model::{LinkFault, MenuTarget};
-use crate::session::{View, use_store, use_view};
-use crate::ui::cluster::menu::OpenMenu;
-use crate::ui::cluster::views::geometry::Point;
+use crate::session::{View, use_view};
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::messages_in_flight::{MovingMessage, is_acknowledgement, moving};
 
@@ -32,7 +30,7 @@ pub(in super::super) struct BandProps {
     pub(in super::super) selected: Option<EventId>,
     /// Called with the message under the pointer.
     pub(in super::super) on_point: Callback<Option<EventId>>,
-    pub(in super::super) open_menu: Callback<OpenMenu>,
+    pub(in super::super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -68,7 +66,10 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
         }
     }
     let arrows = place_arrows(&wiring, &travellers);
-    let controls = use_controls(props, &arrows, &wiring);
+    let controls = Controls {
+        on_point: props.on_point.clone(),
+        open_menu: props.open_menu.clone(),
+    };
     let font = layout.measures.message;
     let selected = heartbeats
         .iter()
@@ -176,58 +177,4 @@ fn arrived_reply(view: &View) -> Option<MovingMessage> {
     // No message in flight has the number of an event that is yet to happen.
     let sent = EventId(view.frame.events);
     (is_vote || is_acknowledgement(view, &packet)).then(|| MovingMessage::arrived(sent, packet))
-}
-
-/// The controls of the messages. They stay the same, so that a message moves without being rendered again, and yet a menu opens
-/// where its message is now.
-#[hook]
-fn use_controls(props: &BandProps, arrows: &[Arrow<'_>], wiring: &Rc<Wiring>) -> Controls {
-    let store = use_store();
-    let places = use_mut_ref(Vec::<(Packet, EventId, Point)>::new);
-    places.replace(Vec::from_iter(arrows.iter().map(|arrow| {
-        let message = &arrow.travellers[0].message;
-        (
-            message.packet,
-            message.sent,
-            Point::new(arrow.area.x, arrow.area.bottom()),
-        )
-    })));
-    let open_menu = use_callback(
-        (props.open_menu.clone(), Rc::clone(wiring)),
-        move |target: MenuTarget, (open, wired)| {
-            let is_target = |(packet, sent, _): &(Packet, EventId, Point)| {
-                [
-                    MenuTarget::Message(*sent),
-                    MenuTarget::Messages(packet.from, packet.to),
-                ]
-                .contains(&target)
-            };
-            let of_arrow = places
-                .borrow()
-                .iter()
-                .copied()
-                .find(is_target)
-                .map(|(.., point)| point);
-            if let Some(Point { x, y }) =
-                of_arrow.or_else(|| heartbeat_place(&store.view(), wired, target))
-            {
-                open.emit(OpenMenu::new(target, (x, y + 4.0)));
-            }
-        },
-    );
-    Controls {
-        on_point: props.on_point.clone(),
-        open_menu,
-    }
-}
-
-fn heartbeat_place(view: &View, wiring: &Wiring, target: MenuTarget) -> Option<Point> {
-    let MenuTarget::Message(sent) = target else {
-        return None;
-    };
-    let flight = view.frame.in_flight.get(sent)?;
-    let (place, is_outward) = wiring.wire_of(&flight.packet)?;
-    let part = flight.progress(view.now);
-    let from_hub = if is_outward { part } else { 1.0 - part };
-    Some(wiring.routes.all[place].at(from_hub).0)
 }

@@ -3,21 +3,23 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_run::{Asked, Told};
+use icondata_lu::LuLaptop;
 use yew::prelude::*;
 
 use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice, phrase};
-use crate::ui::cluster::views::client::{self, AtNode, bubble, class, corner, result};
+use crate::ui::cluster::views::client::{self, AtNode, bubble, class, result};
 use crate::ui::cluster::views::geometry::{Area, Point};
-use crate::ui::cluster::views::text_width::{bold_em, letters};
+use crate::ui::cluster::views::text_width::{bold_em, fitting_font, letters};
 use crate::ui::cluster::views::wrapped_text::{LEADING, line, wrap};
-use crate::ui::shared::widgets::px;
+use crate::ui::shared::widgets::{drawn_icon, px};
 use crate::words::{self, ClientStatus};
 
-use super::super::layout::Layout;
+use super::super::layout::{Layout, Row};
+use super::super::measures::corner;
 use super::message_label::request;
 use super::routing::Routes;
 use super::wire_drawing::path;
@@ -25,6 +27,12 @@ use super::wire_drawing::path;
 /// The largest width of a box, and the space above and below its lines together, in em.
 const MAX_WIDTH_EM: f64 = 9.0;
 const PADDING_EM: f64 = 0.5;
+
+/// The size of the icon in the box of a client that has asked nothing, in em.
+const ICON_EM: f64 = 1.5;
+
+/// The distance of an unscaled mark from the left edge of its card.
+const MARK_INSET_PX: f64 = 6.0;
 
 /// The space between two boxes.
 const GAP_PX: f64 = 3.0;
@@ -52,14 +60,8 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         };
         client::all(view).into_iter().map(with_request).collect()
     });
-    let crowned = use_view(|view| {
-        Vec::from_iter(
-            view.frame
-                .nodes
-                .iter()
-                .map(|node| node.role() == Some(Role::Leader)),
-        )
-    });
+    // A lesson shows a client only once it has introduced one, and the clients of a real cluster are unknown.
+    let awaits_user = use_view(|view| view.throttled.lesson.is_none() && view.report().is_none());
     let mut boxed = Vec::new();
     let mut drawn = Vec::new();
     for row in 0..layout.rows.len() {
@@ -77,14 +79,57 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         );
         let boxes = stack(&of_user, voice, layout, row);
         boxed.extend(boxes.iter().map(|own| own.client.node));
-        drawn.push(html! { <g>{ wires(&boxes, layout, routes, row, &crowned) }<>{ for boxes.iter().map(ClientBox::draw) }</></g> });
+        drawn.push(html! { <g>{ wires(&boxes, layout, routes, row) }<>{ for boxes.iter().map(ClientBox::draw) }</></g> });
     }
     let marks = clients
         .iter()
         .filter(|(at, _)| !boxed.contains(&at.node))
         .filter_map(|(at, _)| mark(at, layout));
     let onclick = client::ask_on_click(&use_store());
-    html! { <g class="clients asks" {onclick}><>{ for drawn }</><g>{ for marks }</g></g> }
+    let is_idle = awaits_user && clients.iter().all(|(at, _)| at.user.is_none());
+    html! {
+        <g class="clients">
+            <g class="asks" {onclick}><>{ for drawn }</><g>{ for marks }</g></g>
+            if is_idle { { idle_box(voice, layout) } }
+        </g>
+    }
+}
+
+/// The left edge and the width of a box with letters of this size.
+fn box_span(layout: &Layout, font: f64) -> (f64, f64) {
+    let margin = if layout.is_narrow() {
+        MARGIN_PX.1
+    } else {
+        MARGIN_PX.0
+    };
+    let right = layout.labels - margin;
+    let width = (right - margin).min(MAX_WIDTH_EM * font);
+    (right - width, width)
+}
+
+/// The user's client while it has asked nothing. Its box is as high as the heads of the cards.
+fn idle_box(voice: Voice, layout: &Layout) -> Option<Html> {
+    let measures = &layout.measures;
+    let row = layout.rows.first()?;
+    let name = words::views::client(voice, &ClientStatus::Waiting(1));
+    let (x, width) = box_span(layout, measures.small);
+    let font = fitting_font(bold_em(name), width - 4.0, (measures.least, measures.small))?;
+    let height = measures.head() + measures.foot();
+    let middle = Point::new(x + width / 2.0, row.card + height / 2.0);
+    let size = ICON_EM * font;
+    let has_room = height >= size + LEADING * font && row.card + height <= boxes_end(layout, row);
+    has_room.then(|| html! {
+        <g class="idle-client">
+            <rect x={px(x)} y={px(row.card)} width={px(width)} height={px(height)} rx={px(corner(width))} />
+            { drawn_icon(LuLaptop, (middle.x, middle.y - LEADING * font / 2.0), size) }
+            { line("name", name, (middle.x, middle.y + size / 2.0), font, width) }
+        </g>
+    })
+}
+
+/// The lowest that a box may reach, because the title of the logs stands above them.
+fn boxes_end(layout: &Layout, row: &Row) -> f64 {
+    row.log - 1.3 * layout.measures.title
 }
 
 /// The one write or deletion for which the user's client at a node is waiting.
@@ -124,8 +169,7 @@ fn stack<'a>(
 ) -> Vec<ClientBox<'a>> {
     let measures = &layout.measures;
     let row = &layout.rows[row];
-    // The title of the logs stands above them.
-    let bottom = row.log - 1.3 * measures.title;
+    let bottom = boxes_end(layout, row);
     let height = |boxes: &[ClientBox<'_>]| {
         boxes
             .iter()
@@ -152,6 +196,11 @@ fn stack<'a>(
         boxes = in_form(measures.least, Naming::OnlyNode);
     }
     while height(&boxes) > bottom - row.band && boxes.pop().is_some() {}
+    // A single box stands in line with the heads of the cards.
+    if let [only] = &mut boxes[..] {
+        let head = (measures.head() + measures.foot()).min(bottom - row.card);
+        only.area.height = only.area.height.max(head);
+    }
     let mut y = row.card.min(bottom - height(&boxes));
     for own in &mut boxes {
         own.area.y = y;
@@ -169,12 +218,7 @@ impl<'a> ClientBox<'a> {
         layout: &Layout,
     ) -> Option<Self> {
         let (status, read) = client.user.as_ref()?;
-        let (right, left) = if layout.is_narrow() {
-            (layout.labels - MARGIN_PX.1, MARGIN_PX.1)
-        } else {
-            (layout.labels - MARGIN_PX.0, MARGIN_PX.0)
-        };
-        let width = (right - left).min(MAX_WIDTH_EM * font);
+        let (x, width) = box_span(layout, font);
         let plain = words::views::client(voice, status);
         let node = NodeId::new(u8::try_from(client.node + 1).ok()?)?;
         // What a client does with a stream is a part of its name.
@@ -203,7 +247,7 @@ impl<'a> ClientBox<'a> {
             lines.extend(wrapped.map(|part| (class, part.replace('\u{a0}', " "))));
         }
         let area = Area {
-            x: right - width,
+            x,
             y: 0.0,
             width,
             height: (lines.len() as f64 * LEADING + PADDING_EM) * font,
@@ -239,16 +283,18 @@ impl<'a> ClientBox<'a> {
             return Html::default();
         };
         let lines = self.lines.iter().enumerate().map(|(place, (class, text))| {
-            let y = area.y + (PADDING_EM / 2.0 + (place as f64 + 0.5) * LEADING) * font;
+            let y = area.middle().y
+                + (place as f64 + 0.5 - self.lines.len() as f64 / 2.0) * LEADING * font;
             line(class, text, (area.middle().x, y), font, self.room())
         });
+        let radius = AttrValue::from(px(corner(area.width)));
         let is_old = read.as_ref().is_some_and(|own| own.newer.is_some());
         html! {
             <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
                 data-node={(client.node + 1).to_string()} data-from={client.came_from.map(|from| (from + 1).to_string())}>
-                <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="7" />
+                <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={&radius} />
                 if client.is_asked_about {
-                    <rect class="asked-about" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="7" />
+                    <rect class="asked-about" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={&radius} />
                 }
                 <>{ for lines }</>
             </g>
@@ -257,22 +303,11 @@ impl<'a> ClientBox<'a> {
 }
 
 /// The wires from the boxes to their nodes. The wire to a node that a client has just left stays as a broken line.
-fn wires(
-    boxes: &[ClientBox<'_>],
-    layout: &Layout,
-    routes: &Routes,
-    row: usize,
-    crowned: &[bool],
-) -> Option<Html> {
+fn wires(boxes: &[ClientBox<'_>], layout: &Layout, routes: &Routes, row: usize) -> Option<Html> {
     let top = boxes.first()?.area;
     let port = |node: usize| {
         let column = layout.columns.get(node).filter(|own| own.row == row)?;
-        let rise = if crowned.get(node) == Some(&true) {
-            layout.measures.crown_top()
-        } else {
-            0.0
-        };
-        Some(Point::new(column.middle(), layout.rows[row].card - rise))
+        Some(Point::new(column.middle(), layout.rows[row].card))
     };
     let present = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.node)));
     let former = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.came_from?)));
@@ -308,10 +343,8 @@ fn mark(client: &AtNode, layout: &Layout) -> Option<Html> {
     let status = of_user.or(client.workload.as_ref())?;
     let radius = layout.measures.radius;
     let scale = (radius / 36.0).max(layout.measures.least / 10.9);
-    // The mark of a small node stands further out, so that it leaves the name free.
-    let at = corner(
-        layout.center(client.node)?,
-        radius.max(0.5 * radius + 15.0 * scale),
-    );
+    // The mark sits on the card's corner, where it leaves the name free.
+    let head = layout.head(client.node)?;
+    let at = Point::new(head.x + MARK_INSET_PX * scale, head.y);
     Some(html! { <g key={client.node}>{ bubble(client.node, status, at, scale) }</g> })
 }

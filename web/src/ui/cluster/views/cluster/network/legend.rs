@@ -20,7 +20,7 @@ pub(in super::super) fn marks_of_network() -> Vec<(Mark, Html)> {
         (Mark::CutLink, wire("wire cut")),
         (Mark::Heartbeat, heartbeat("")),
         (Mark::Heartbeat, heartbeat("reply")),
-        (Mark::Append, request(Look::Entries, "#4")),
+        (Mark::Append, request(Look::Entries(Some(1)), "#4")),
         (Mark::Acknowledgement, reply(Look::Acknowledgement, "✓")),
         (Mark::CommitNotice, request(Look::Commit, "")),
         (Mark::VoteRequest, request(Look::Vote, "?")),
@@ -29,13 +29,16 @@ pub(in super::super) fn marks_of_network() -> Vec<(Mark, Html)> {
         (Mark::Proposal, request(Look::Proposal, "")),
         (Mark::ReadIndex, request(Look::Question, "?")),
         (Mark::ReadIndex, reply(Look::Question, "#4")),
-        (Mark::Lost, arrow(Look::Entries, false, "#4", None, "lost")),
-        (Mark::Queue, request(Look::Entries, "✉2")),
+        (
+            Mark::Lost,
+            arrow(Look::Entries(Some(1)), false, "#4", None, "lost"),
+        ),
+        (Mark::Queue, request(Look::Entries(Some(1)), "✉2")),
     ];
     for flag in [MessageFlag::Held, MessageFlag::Delayed, MessageFlag::Copy] {
         marks.push((
             Mark::Flagged,
-            arrow(Look::Entries, false, "", Some(flag), ""),
+            arrow(Look::Entries(Some(1)), false, "", Some(flag), ""),
         ));
     }
     marks

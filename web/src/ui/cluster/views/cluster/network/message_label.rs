@@ -4,9 +4,11 @@ use glassraft_explanation::narration::Subject;
 use glassraft_run::{Asked, Frame, News, systems};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, Packet, SystemKind};
+use yew::{Classes, classes};
 
 use crate::texts::{self, Phrase, flights};
 use crate::ui::cluster::entry_texts::{key_lengths, keyed_value};
+use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::messages_in_flight::lacks_previous_entry;
 use crate::words::{self, shortened};
 
@@ -19,7 +21,8 @@ const MAX_KEY_CHARS: usize = 3;
 /// The kinds of message that look different.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Look {
-    Entries,
+    /// Entries, with the term of the last one if that is known.
+    Entries(Option<u64>),
     Commit,
     Acknowledgement,
     Vote,
@@ -33,9 +36,9 @@ pub(super) enum Look {
 }
 
 impl Look {
-    pub(super) fn class(self) -> &'static str {
-        match self {
-            Self::Entries => "of-entries",
+    pub(super) fn class(self) -> Classes {
+        Classes::from(match self {
+            Self::Entries(term) => return classes!("of-entries", term.map(term_class)),
             Self::Commit => "of-commit",
             Self::Acknowledgement => "of-acknowledgement",
             Self::Vote => "of-vote",
@@ -44,7 +47,7 @@ impl Look {
             Self::Question => "of-question",
             Self::Heartbeat => "of-heartbeat",
             Self::Mixed => "of-mixed",
-        }
+        })
     }
 }
 
@@ -75,7 +78,7 @@ impl Label {
             }
             // The consistency check of this AppendEntries is about to fail.
             MessageKind::Append if news.is_some() && lacks_previous_entry(frame, packet) => {
-                Self::plain(Look::Entries, flights::probe(packet.index))
+                Self::plain(Look::Entries(None), flights::probe(packet.index))
             }
             MessageKind::Append if system != SystemKind::Raft && packet.commit > 0 => {
                 commit(packet.commit.into())
@@ -101,7 +104,7 @@ impl Label {
             MessageKind::PreVoteResponse => Self::new(Look::Vote, flights::pre_vote(), granted()),
             MessageKind::Proposal => Self::plain(Look::Proposal, flights::proposal()),
             MessageKind::Snapshot => Self::new(
-                Look::Entries,
+                Look::Entries(None),
                 flights::snapshot(packet.index),
                 format!("#1–{}", packet.index),
             ),
@@ -211,14 +214,12 @@ fn entries(frame: &Frame, packet: &Packet) -> Label {
     let last = frame.last_entry_in(packet).unwrap_or(0);
     let first = (last + 1).saturating_sub(packet.entries.into());
     let indexes = format!("#{}", words::views::indexes(&(first..=last)));
-    let name = if first == last {
-        sent_entry(frame, packet, last).and_then(|entry| entry_name(frame, entry))
-    } else {
-        None
-    };
-    match name {
-        Some(name) => Label::new(Look::Entries, format!("{indexes} {name}"), indexes),
-        None => Label::plain(Look::Entries, indexes),
+    let newest = sent_entry(frame, packet, last);
+    let look = Look::Entries(newest.map(LogEntry::term));
+    let only = newest.filter(|_| first == last);
+    match only.and_then(|entry| entry_name(frame, entry)) {
+        Some(name) => Label::new(look, format!("{indexes} {name}"), indexes),
+        None => Label::plain(look, indexes),
     }
 }
 
@@ -272,7 +273,7 @@ fn of_other_protocol(frame: &Frame, packet: &Packet, news: Option<News>) -> Labe
     let name = systems::message_name(packet);
     let look = match packet.kind {
         MessageKind::Append if news == Some(News::Commit) => Look::Commit,
-        MessageKind::Append | MessageKind::Snapshot => Look::Entries,
+        MessageKind::Append | MessageKind::Snapshot => Look::Entries(None),
         MessageKind::AppendResponse => Look::Acknowledgement,
         MessageKind::VoteRequest | MessageKind::VoteResponse | MessageKind::TimeoutNow => {
             Look::Vote

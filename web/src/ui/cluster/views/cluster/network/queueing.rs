@@ -87,7 +87,14 @@ impl Marks {
             // On a short stretch, the sign reaches beyond the corner, but its middle stays on the wire.
             whole.widened((side - spare).clamp(0.0, width(text) / 2.0))
         };
-        let wanted = Area::around(Point::new(x, stretch.y), width(text), self.height);
+        let mut wanted = Area::around(Point::new(x, stretch.y), width(text), self.height);
+        // A sign gives way towards its hub. Beyond the cut, it could fill what is left of a shorter wire in the next lane.
+        if divides
+            && stretch.start < stretch.end
+            && let Some(other) = self.covered_by(&wanted)
+        {
+            wanted.x = other.x - wanted.width - GAP_PX;
+        }
         let mut area = [wanted];
         if !self.queue(&mut area, room) {
             area = [wanted];

@@ -10,6 +10,7 @@ use crate::ui::cluster::views::geometry::Point;
 
 use super::super::layout::{Layout, Row};
 use super::super::measures::BAND_HEAD_PX;
+use super::super::measures::corner;
 use super::wires::Wire;
 
 /// The least distance between two lanes, as a part of the usual one. A message then still leaves the neighbouring wires free.
@@ -222,7 +223,7 @@ fn port(layout: &Layout, wires: &[Wire], node: NodeId, other: NodeId) -> f64 {
     let farther = others.filter(|third| (middle(layout, *third) - own) / distance > 1.0);
     let is_hub = wires.iter().any(|wire| wire.hub == node);
     let innermost = if is_hub {
-        beside_crown(layout)
+        beside_client(layout)
     } else {
         spacing(layout)
     };
@@ -250,7 +251,7 @@ fn shared(layout: &Layout, wires: &[Wire]) -> Routes {
         let trunk_y = lanes.y(layout, &layout.rows[peer_row], peer_lane);
         let direction = (middle(layout, wire.peer) - entry(layout, wire)).signum();
         let leaving = if hub_row == peer_row { direction } else { 1.0 };
-        let start = middle(layout, wire.hub) + leaving * beside_crown(layout);
+        let start = middle(layout, wire.hub) + leaving * beside_client(layout);
         let mut points = vec![Point::new(start, layout.rows[hub_row].card)];
         let mut joins_at = start;
         if hub_row != peer_row {
@@ -330,9 +331,9 @@ fn middle(layout: &Layout, node: NodeId) -> f64 {
     layout.columns[node.index()].middle()
 }
 
-/// The distance from the middle of a hub's card to its innermost wire, which leaves room for a crown.
-fn beside_crown(layout: &Layout) -> f64 {
-    layout.measures.crown() + spacing(layout) * 0.7
+/// The distance from the middle of a hub's card to its innermost wire, which leaves room for the wire of a client.
+fn beside_client(layout: &Layout) -> f64 {
+    spacing(layout) * 1.4
 }
 
 /// The distance between two wires at a card, at which those to all other nodes have room on one side.
@@ -342,7 +343,7 @@ fn spacing(layout: &Layout) -> f64 {
         .iter()
         .map(|column| column.width)
         .fold(0.0, f64::max);
-    let room = width / 2.0 - layout.measures.crown() - CARD_MARGIN_PX;
+    let room = width / 2.0 - corner(width) / 2.0 - CARD_MARGIN_PX;
     let widest = layout.measures.message * PORT_SPACING_EM;
     (room / layout.columns.len() as f64).clamp(1.0, widest)
 }

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::model::{LinkFault, MenuTarget};
 use crate::session::use_view;
-use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::message_button::on_activation;
 use crate::ui::cluster::why::use_answer;
@@ -89,7 +88,7 @@ pub(super) struct WireLineProps {
     pub(super) route: Route,
     /// The width within which the wire takes a click.
     pub(super) reach: f64,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 /// A wire, which opens the menu of its link.
@@ -98,7 +97,7 @@ pub(super) fn WireLine(props: &WireLineProps) -> Html {
     let WireLineProps { wire, route, .. } = props;
     // Like messages, wires come and go while the run plays, which would lose the focus.
     let tabindex = use_view(|view| if view.playing { "-1" } else { "0" });
-    let open = opener(wire, route, &props.open_menu);
+    let open = opener(wire, &props.open_menu);
     let name = words::menu::link_hint([wire.hub, wire.peer], [wire.outward, wire.inward]);
     let (a, b) = wire.pair();
     let blocked = use_answer()
@@ -142,26 +141,18 @@ fn fault_class(wire: &Wire) -> Option<&'static str> {
     }
 }
 
-fn opener(wire: &Wire, route: &Route, open_menu: &Callback<OpenMenu>) -> Callback<()> {
+fn opener(wire: &Wire, open_menu: &Callback<MenuTarget>) -> Callback<()> {
     let (a, b) = wire.pair();
-    let stretch = route.stretch;
-    let at = (f64::midpoint(stretch.start, stretch.end), stretch.y + 14.0);
-    open_menu.reform(move |()| OpenMenu::new(MenuTarget::Link(a, b), at))
+    open_menu.reform(move |()| MenuTarget::Link(a, b))
 }
 
 /// The sign of a fault. A click on it counts as one on its wire, which also has its words for screen readers.
-pub(super) fn sign(
-    wire: &Wire,
-    route: &Route,
-    sign: &Sign,
-    font: f64,
-    open_menu: &Callback<OpenMenu>,
-) -> Html {
+pub(super) fn sign(wire: &Wire, sign: &Sign, font: f64, open_menu: &Callback<MenuTarget>) -> Html {
     let area = sign.area;
     let (a, b) = wire.pair();
     html! {
         <g key={format!("{a}-{b}")} class={classes!("fault-sign", fault_class(wire))} aria-hidden="true"
-            data-link={format!("{}-{}", a.number(), b.number())} onclick={opener(wire, route, open_menu).reform(|_: MouseEvent| ())}>
+            data-link={format!("{}-{}", a.number(), b.number())} onclick={opener(wire, open_menu).reform(|_: MouseEvent| ())}>
             <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(area.height / 2.0)} />
             <text x={px(area.middle().x)} y={px(area.middle().y)} dy="0.36em" font-size={px(font)}>{ &sign.text }</text>
         </g>

@@ -8,9 +8,8 @@ use glassraft_component::component;
 use glassraft_world::Packet;
 use yew::prelude::*;
 
-use crate::model::LinkFault;
+use crate::model::{LinkFault, MenuTarget};
 use crate::session::{View, use_store, use_view};
-use crate::ui::cluster::menu::OpenMenu;
 
 use super::super::layout::Layout;
 use super::queueing::{Marks, Sign};
@@ -112,7 +111,7 @@ fn is_within_cluster(view: &View, wire: &Wire) -> bool {
 pub(super) struct WiresProps {
     pub(super) wiring: Rc<Wiring>,
     pub(super) reach: f64,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
@@ -129,29 +128,19 @@ pub(super) fn Wires(props: &WiresProps) -> Html {
 pub(super) struct SignsProps {
     pub(super) wiring: Rc<Wiring>,
     pub(super) font: f64,
-    pub(super) open_menu: Callback<OpenMenu>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
 pub(super) fn Signs(props: &SignsProps) -> Html {
-    let Wiring {
-        wires,
-        routes,
-        signs,
-        ..
-    } = &*props.wiring;
-    let drawn = wires
-        .iter()
-        .zip(&routes.all)
-        .zip(signs)
-        .filter_map(|((wire, route), sign)| {
-            Some(wire_drawing::sign(
-                wire,
-                route,
-                sign.as_ref()?,
-                props.font,
-                &props.open_menu,
-            ))
-        });
+    let Wiring { wires, signs, .. } = &*props.wiring;
+    let drawn = wires.iter().zip(signs).filter_map(|(wire, sign)| {
+        Some(wire_drawing::sign(
+            wire,
+            sign.as_ref()?,
+            props.font,
+            &props.open_menu,
+        ))
+    });
     html! { <g>{ for drawn }</g> }
 }

@@ -442,7 +442,7 @@ value-about = Ein Wert ist das, was unter einem Schlüssel gespeichert ist, etwa
 # source = Where a value comes from
 source = Herkunft eines Werts
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = Eine Nummer wie #2 nennt den Eintrag im Log, der den Wert geschrieben hat.
 
 # newest = Newest value

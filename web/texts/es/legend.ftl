@@ -442,7 +442,7 @@ value-about = Un valor es lo que se guarda en una clave, como el título dune. H
 # source = Where a value comes from
 source = Origen de un valor
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = Un número como #2 indica la entrada que escribió el valor.
 
 # newest = Newest value

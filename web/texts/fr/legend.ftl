@@ -442,7 +442,7 @@ value-about = Une valeur est ce qui est stocké sous une clé, comme le titre du
 # source = Where a value comes from
 source = Origine d’une valeur
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = Un numéro comme #2 désigne l’entrée qui a écrit la valeur.
 
 # newest = Newest value

@@ -442,7 +442,7 @@ value-about = 値は、書名duneなど、キーに保存される内容です�
 # source = Where a value comes from
 source = 値の由来
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = #2のような番号は、その値を書き込んだエントリを示します。
 
 # newest = Newest value

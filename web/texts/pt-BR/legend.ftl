@@ -442,7 +442,7 @@ value-about = Um valor é o que se guarda em uma chave, como o título dune. Cli
 # source = Where a value comes from
 source = Origem de um valor
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = Um número como #2 indica a entrada que escreveu o valor.
 
 # newest = Newest value

@@ -442,7 +442,7 @@ value-about = 值是存在键下的内容，如书名 dune。点击即可在这�
 # source = Where a value comes from
 source = 值的来源
 
-# source-about = A number such as #2 names the log entry that wrote the value.
+# source-about = A number such as #2 names the entry that wrote the value.
 source-about = #2 这样的编号指出写入该值的条目。
 
 # newest = Newest value

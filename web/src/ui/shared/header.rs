@@ -104,7 +104,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
             if destination == Destination::Cluster && cluster.is_none() {
-                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()} weight={Weight::Quiet}>
+                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}
+                    weight={Weight::Quiet}>
                     <RunMenu />
                 </Dropdown>
             }

@@ -49,7 +49,8 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
         .map(
             |own| html! { <div class="rules" data-testid="rules">{ plain_rule(&view, own) }</div> },
         );
-    let details = insight.filter(|_| *is_open).map(|insight| {
+    let detailed = if *is_open { insight } else { None };
+    let details = detailed.map(|insight| {
         let (message, arrival) = match Explained::of(&view, insight) {
             Some(Explained::Stop(stop)) => stop.message.unzip(),
             Some(Explained::Step(step)) => (step.received().copied(), None),

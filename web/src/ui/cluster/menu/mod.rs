@@ -116,7 +116,8 @@ fn Contents(props: &MenuProps) -> Html {
     };
     let title = words::menu::title(target);
     html! {
-        <section class={classes!("menu", is_form.then_some("of-form"))} data-testid="menu" aria-label={title.clone()} ref={menu} {onkeydown}>
+        <section class={classes!("menu", is_form.then_some("of-form"))} data-testid="menu" aria-label={title.clone()}
+            ref={menu} {onkeydown}>
             <header>
                 <h2>{ title }</h2>
                 <button type="button" class="quiet" data-testid="close-menu" aria-label={texts::common::close()} onclick={on_close}>

@@ -34,7 +34,7 @@ pub(super) fn State(&StateProps { node }: &StateProps) -> Html {
 pub(crate) fn node_facts(view: &View, id: NodeId) -> Vec<(&'static str, String)> {
     let is_told = view.setup.system_kind().has_raft_log() && view.question().is_none();
     let frame = &view.throttled.frame;
-    let Some(node) = frame.node(id).filter(|_| is_told) else {
+    let (true, Some(node)) = (is_told, frame.node(id)) else {
         return Vec::new();
     };
     let named = |other: Option<NodeId>| {
@@ -58,10 +58,10 @@ pub(crate) fn node_facts(view: &View, id: NodeId) -> Vec<(&'static str, String)>
         (menu::committed(), up_to(node.commit)),
         (menu::applied(), up_to(node.applied_index())),
     ];
-    let timer = frame
-        .timer(node)
-        .filter(|_| matches!(node.state, NodeState::Up(_)));
-    if let Some(left_us) = timer.and_then(|own| own.expires_at.checked_sub(view.throttled.now)) {
+    if let NodeState::Up(_) = node.state
+        && let Some(timer) = frame.timer(node)
+        && let Some(left_us) = timer.expires_at.checked_sub(view.throttled.now)
+    {
         let left = seconds(left_us.next_multiple_of(ROUNDING_US), 1);
         facts.push((menu::timer(), status::left(left).text()));
     }

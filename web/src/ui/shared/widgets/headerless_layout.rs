@@ -25,7 +25,9 @@ pub(crate) fn Alone(props: &AloneProps) -> Html {
             <h1 class="unseen">{ header::name() }</h1>
             { props.children.clone() }
             if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop} {onclick}>{ icon(LuX) }</button>
+                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop} {onclick}>
+                    { icon(LuX) }
+                </button>
             }
         </main>
     }

@@ -10,7 +10,8 @@ pub(crate) fn icon(icon: Icon) -> Html {
 
 /// An icon around a point of a drawing.
 pub(crate) fn drawn_icon(icon: Icon, (x, y): (f64, f64), size: f64) -> Html {
-    let (left, top) = (x - size / 2.0, y - size / 2.0);
+    let left = x - size / 2.0;
+    let top = y - size / 2.0;
     let place = format!(r#"x="{left:.1}" y="{top:.1}" width="{size:.1}" height="{size:.1}""#);
     svg(icon, &format!(r#"class="drawn-icon" {place}"#))
 }

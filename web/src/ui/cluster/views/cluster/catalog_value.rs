@@ -80,7 +80,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     let tag = (value.freshness == Freshness::Old && (!value.is_absent || value.source.is_some()))
         .then(texts::views::old);
     // The tag takes the place of the entry's number.
-    let mark = props.mark.filter(|_| tag.is_none());
+    let mark = if tag.is_none() { props.mark } else { None };
     let room = width - mark.map_or(0.0, |(own, _)| own + PADDING_PX);
     let (x, sides) = if props.mark.is_some() {
         (PADDING_PX, 1.0)

@@ -83,7 +83,11 @@ impl NodeLabel {
             Details::Beside | Details::TwoLinesBelow => {
                 let term = fitting(term, second);
                 // A role alone would suggest that the node has no term.
-                let role = role.filter(|_| term.is_some() || prefers_role);
+                let role = if term.is_some() || prefers_role {
+                    role
+                } else {
+                    None
+                };
                 (fitting(role, first), term)
             }
         };

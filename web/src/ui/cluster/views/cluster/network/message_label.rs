@@ -216,7 +216,7 @@ fn entries(frame: &Frame, packet: &Packet) -> Label {
     let indexes = format!("#{}", words::views::indexes(&(first..=last)));
     let newest = sent_entry(frame, packet, last);
     let look = Look::Entries(newest.map(LogEntry::term));
-    let only = newest.filter(|_| first == last);
+    let only = if first == last { newest } else { None };
     match only.and_then(|entry| entry_name(frame, entry)) {
         Some(name) => Label::new(look, format!("{indexes} {name}"), indexes),
         None => Label::plain(look, indexes),

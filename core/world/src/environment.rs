@@ -192,6 +192,11 @@ impl<S: Parts> Environment<S> {
         id
     }
 
+    /// Adds a note to the last event of the present step, or to that of the next step if this one has none.
+    pub fn note(&mut self, note: Note) {
+        self.notes.push(note);
+    }
+
     /// Marks the events since the last Raft step as one Raft step of a node, as far as they belong to the current group of events. Most
     /// ticks of a clock emit no event, and so make no step.
     #[inline]

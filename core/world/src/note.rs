@@ -47,6 +47,12 @@ pub enum Note {
     AboutEntry(Packet, u64),
     /// What the disk of a crashed Redis node holds.
     Kept(NodeId, Contents),
+    /// A user's client of the paper's Raft has sent its command to a server. It searches for the leader, and so may ask any.
+    Asked {
+        /// The node beside which the client runs.
+        beside: NodeId,
+        server: NodeId,
+    },
     /// One more reply has confirmed a leader for a read.
     Confirmed {
         /// The node at which the read waits.

@@ -9,16 +9,18 @@ use std::iter::from_fn;
 use std::mem::take;
 
 use glassraft_base::Micros;
+use glassraft_raft::redirection_in;
 use glassraft_run::{
     Frame, NodeFrame, Run, SEARCH_LIMIT_US, SeekError, StepBy, StepKind, StepMatcher, Trace,
 };
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{
-    Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Note, Packet, SystemKind,
+    Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Note, Packet, ProgramEvent,
+    SystemKind,
 };
 
 use super::acknowledgements::beginning_with;
-use super::instant::{arrival, effects, is_boundary, node_event, produced, span};
+use super::instant::{arrival, earlier, effects, is_boundary, node_event, produced, span};
 use super::other_systems::{is_repetition, is_told};
 use super::reads::ReadStep;
 use super::tampered_message::Tampered;
@@ -162,7 +164,8 @@ impl Finder {
             self.is_disk_write = matches!(inner, Some(NodeEvent::Synced { .. }));
         }
         let is_change = !matches!(inner, Some(NodeEvent::ServesClients(true)))
-            && self.changes.observe(trace, event);
+            && self.changes.observe(trace, event)
+            && !repeats_redirection(trace, id, event);
         let is_news = milestones(event).any(|(_, reached)| is_told(reached))
             || if trace.system_kind().has_raft_log() {
                 is_change || self.is_told(trace, id, event)
@@ -266,6 +269,23 @@ pub(crate) fn backs_up(
             _ => None,
         })?;
     (*is != was).then(|| is.next_index())
+}
+
+/// Whether a client is redirected to the same node as the last time. It keeps asking until the nodes know a new leader.
+fn repeats_redirection(trace: &Trace, id: EventId, event: &Event) -> bool {
+    let printed = |of: &Event| match &of.kind {
+        EventKind::Program {
+            id: client,
+            event: ProgramEvent::Printed(output),
+            ..
+        } => Some((*client, redirection_in(&output.text))),
+        _ => None,
+    };
+    let Some((client, leader @ Some(_))) = printed(event) else {
+        return false;
+    };
+    let mut outputs = earlier(trace, id).filter_map(|(_, past)| printed(past));
+    outputs.find(|(of, _)| *of == client) == Some((client, leader))
 }
 
 fn changes_node(trace: &Trace, id: EventId, event: &NodeEvent, was: &NodeFrame) -> bool {

@@ -66,6 +66,7 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
             Note::Milestone(..)
             | Note::Deadline(..)
             | Note::AboutEntry(..)
+            | Note::Asked { .. }
             | Note::Kept(..)
             | Note::Message(_)
             | Note::Discarded

@@ -133,6 +133,7 @@ impl Frame {
 
     fn ask(&mut self, client: RequestId, node: NodeId, request: Option<(Bytes, Asked)>) {
         self.note_action(request.is_some());
+        self.note_server(node, node);
         let Some((key, asked)) = request else {
             return;
         };

@@ -1,4 +1,4 @@
-//! Clients of etcd that move to another endpoint.
+//! Clients that turn to another node: those of etcd move to another endpoint, and those of the paper's Raft search for the leader.
 
 use std::rc::Rc;
 
@@ -18,6 +18,19 @@ impl Frame {
             None => self.requests.get(&call)?.node == node,
         };
         is_there.then_some((call, from))
+    }
+
+    /// The node that the user's client beside this one has asked last.
+    #[must_use]
+    pub fn server_of_client(&self, beside: NodeId) -> NodeId {
+        *self.exchanges.servers.get(&beside).unwrap_or(&beside)
+    }
+
+    pub(super) fn note_server(&mut self, beside: NodeId, server: NodeId) {
+        if self.server_of_client(beside) != server {
+            let exchanges = Rc::make_mut(&mut self.exchanges);
+            exchanges.servers.insert(beside, server);
+        }
     }
 
     pub(super) fn move_client(&mut self, call: RequestId, from: NodeId, to: NodeId) {

@@ -68,6 +68,8 @@ pub(super) struct Exchanges {
     pub(super) answered: BTreeSet<NodeId>,
     /// For each node, the last client that has moved there since the user's last action.
     pub(super) arrivals: BTreeMap<NodeId, Arrival>,
+    /// For each node, the server to which the client beside it has last sent its present command.
+    pub(super) servers: BTreeMap<NodeId, NodeId>,
 }
 
 /// A request or stream that has come from another endpoint.

@@ -35,6 +35,7 @@ mod shared_log;
 mod stream_use;
 mod streams;
 mod timeouts;
+mod unsent_votes;
 
 pub use answers::{asked_by_command, told_by_program};
 pub use compare::{NodeComparison, compare_nodes};
@@ -163,6 +164,8 @@ pub struct Frame {
     has_broken_assumptions: bool,
     exchanges: Rc<exchange::Exchanges>,
     noted: notes::Noted,
+    /// For each node whose vote waits for its disk, the last message that announces it.
+    unsent_votes: Rc<Vec<Packet>>,
 }
 
 impl Frame {
@@ -204,6 +207,7 @@ impl Frame {
             has_broken_assumptions: false,
             noted: notes::Noted::default(),
             exchanges: Rc::default(),
+            unsent_votes: Rc::default(),
         }
     }
 
@@ -267,7 +271,10 @@ impl Frame {
                         self.note_origins(*node, *index, changes);
                     }
                     NodeEvent::Restored(_) => self.inherit_origins(*node),
-                    NodeEvent::Crashed(_) => self.note_commit_at_crash(*node),
+                    NodeEvent::Crashed(_) => {
+                        self.note_commit_at_crash(*node);
+                        self.release_votes(|vote| vote.from == *node);
+                    }
                     NodeEvent::Service(message) => {
                         self.uses_service[message.service as usize] = true;
                     }
@@ -294,6 +301,7 @@ impl Frame {
                 slot,
             } => {
                 self.messages_sent += 1;
+                self.release_votes(|vote| vote == packet);
                 let mut message = InFlightMessage::new(id, *packet, event.at, *arrives_at);
                 message.is_copy = self.last_original.is_some_and(|(original_id, original)| {
                     Some(original_id) == event.cause() && original == *packet

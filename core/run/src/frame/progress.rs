@@ -46,6 +46,8 @@ impl Frame {
                         timer.reset_at = event.at;
                     }
                 }
+                (Note::Waiting(message), _) => self.hold_vote(message.packet),
+                (Note::Asked { beside, server }, _) => self.note_server(*beside, *server),
                 (Note::Deadline(node, wait), _) => self.noted.set_deadline(*node, *wait),
                 (Note::AboutEntry(packet, index), _) => self.noted.add_index(*packet, *index),
                 (Note::Kept(node, contents), _) => {

@@ -9,7 +9,8 @@ use std::collections::VecDeque;
 use glassraft_base::markers::RETRY;
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{
-    Environment, EventKind, Node as _, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
+    Environment, EventKind, Node as _, Note, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent,
+    World,
 };
 
 use crate::commands::{PROGRAM, REDIRECTED, is_local_read, parse, printed};
@@ -326,6 +327,12 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         origin: Some((client.name.clone(), serial)),
         command: call.command.clone(),
     };
+    if !matches!(client.kind, Kind::Workload(_)) {
+        env.note(Note::Asked {
+            beside: node,
+            server,
+        });
+    }
     if is_retry {
         let text = format!("{RETRY}; sending request {serial} again, to {server}");
         remark(env, id, text);

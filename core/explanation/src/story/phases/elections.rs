@@ -65,7 +65,7 @@ impl Elections {
             StoryEvent::Stood(_) | StoryEvent::Polled if !has_quorum(frame, news.node) => {
                 let is_only_story =
                     with_quorum(frame).is_empty() || last_stage == Some(Stage::Rest);
-                offer.filter(|_| is_only_story)
+                if is_only_story { offer } else { None }
             }
             StoryEvent::Stood(_)
             | StoryEvent::Voted(_)

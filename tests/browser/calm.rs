@@ -117,7 +117,7 @@ fn the_drawer_is_remembered_also_for_a_merged_tab_and_an_unknown_one_is_ignored(
 }
 
 /// At most two clicks from the first screen, and the controls that a third one can then use.
-const INVENTORY: [(&str, &str); 22] = [
+const INVENTORY: [(&str, &str); 23] = [
     (
         "",
         "present picture-logs picture-sequence enlarge try-put step-write step-back play step timeline start-here",
@@ -137,10 +137,8 @@ const INVENTORY: [(&str, &str); 22] = [
     ),
     ("picture-logs", "edit-logs"),
     ("picture-sequence", "save-sequence"),
-    (
-        "more-questions",
-        "what-if-add-node timing-spread timing-loss",
-    ),
+    ("more-questions", "what-if-add-node"),
+    ("more-questions timing-form", "timing-spread timing-loss"),
     ("more-1", "menu"),
     ("step-write", "explain"),
     ("drawer-toggle", "console-node console-input console-help"),

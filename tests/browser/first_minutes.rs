@@ -8,7 +8,7 @@ use crate::keyboard::{press, wait_for_focus};
 use crate::page::{Page, with_page};
 use crate::pause;
 use crate::scenes::wait_for_pause;
-use crate::viewports::{PHONE, resize};
+use crate::viewports::{PHONE, resize, room};
 
 /// The texts of the panel that the edge of a scrolling part cuts through, or that lie beyond the panel.
 const CUT_TEXTS: &str = "(() => {
@@ -82,7 +82,7 @@ fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
 }
 
 #[test]
-fn a_crash_in_a_paused_run_replaces_the_notice_that_nothing_changes() -> Result<()> {
+fn a_crash_in_a_paused_run_ends_the_notice_that_nothing_changes() -> Result<()> {
     with_page("paused-action", "", |page| {
         let leader = page.leader_after(0)?.id;
         page.set_pace(2)?;
@@ -91,8 +91,12 @@ fn a_crash_in_a_paused_run_replaces_the_notice_that_nothing_changes() -> Result<
         }
         page.wait_for_attribute("wait-status", "data-state", "nothing-follows")?;
         page.click(&format!("node-{leader}"))?;
-        page.wait_for_text("wait-status", "The run is paused")?;
-        page.click("resume")?;
+        page.wait_for(
+            "no hint",
+            "document.querySelector('[data-testid=notice-place]') === null",
+        )?;
+        page.wait_for_attribute("step", "class", "primary with-icon")?;
+        page.click("play")?;
         page.wait_for_text("coming-phases", "Votes")?;
         pause(page)?;
         ensure!(page.count("wait-status")? == 0);
@@ -157,17 +161,75 @@ fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<(
 }
 
 #[test]
-fn on_a_phone_a_button_leads_to_the_answers_of_the_first_question() -> Result<()> {
+fn on_a_phone_all_answers_are_in_sight() -> Result<()> {
+    let is_in_view =
+        "document.querySelector('[data-testid=answer-3]').getBoundingClientRect().bottom
+        <= document.querySelector('.scene-body').getBoundingClientRect().bottom + 1";
     with_page("first-answers", "", |page| {
-        resize(page, PHONE)?;
-        page.open("#scene=one-value-then-five-copies")?;
-        wait_for_pause(page, 1)?;
-        page.click("to-answers")?;
-        let is_in_view =
-            "document.querySelector('[data-testid=answer-3]').getBoundingClientRect().bottom
-            <= document.querySelector('.scene-buttons').getBoundingClientRect().top";
-        page.wait_for("the last answer in view", is_in_view)
-            .map(drop)
+        for (name, pause) in [("one-value-then-five-copies", 1), ("parts-of-a-cluster", 6)] {
+            page.open(&format!("#scene={name}&pause={pause}"))?;
+            wait_for_pause(page, pause)?;
+            for view in [
+                room("upright", 390, 720),
+                room("short", 360, 560),
+                room("sideways", 780, 340),
+            ] {
+                resize(page, view)?;
+                page.wait_for(
+                    &format!("the last answer of {name}, {}", view.name),
+                    is_in_view,
+                )?;
+            }
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn on_a_phone_a_task_begins_with_its_instruction() -> Result<()> {
+    let is_in_view = "document.querySelector('.task .order').getBoundingClientRect().bottom
+        <= document.querySelector('.playback').getBoundingClientRect().top";
+    with_page("task-instruction", "", |page| {
+        for (name, view) in [
+            ("three-are-enough", room("upright", 390, 720)),
+            ("two-crashes", room("short", 360, 560)),
+        ] {
+            page.open(&format!("#task={name}"))?;
+            resize(page, view)?;
+            page.wait_for(&format!("the instruction of {name}"), is_in_view)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_notice_covers_nothing() -> Result<()> {
+    let covered = "(() => {
+        const own = document.querySelector('[data-testid=notice-place]').getBoundingClientRect();
+        const meets = it => it.left < own.right - 1 && own.left < it.right - 1 && it.top < own.bottom - 1 && own.top < it.bottom - 1;
+        const others = document.querySelectorAll(
+            '.headline, .picture, .thin-timeline, .playback, .key-line, button:not(.notice *, .picture *)');
+        const hidden = [...others].filter(it => it.checkVisibility({ visibilityProperty: true }) && meets(it.getBoundingClientRect()));
+        return [...hidden.map(it => it.dataset.testid ?? it.className), ...own.bottom > innerHeight ? ['out of sight'] : []];
+    })()";
+    with_page("notice-place", "", |page| {
+        for view in [
+            room("laptop", 1366, 650),
+            room("phone", 390, 664),
+            room("sideways", 844, 390),
+        ] {
+            for shown in ["", "&view=present"] {
+                page.open(&format!("#nodes=5&seed=7&at=1.4000000{shown}"))?;
+                resize(page, view)?;
+                page.session().eval("location.hash = '#run=damaged'")?;
+                page.wait_for_text("notice", "link")?;
+                page.wait_for(
+                    &format!("a free place, {}{shown}", view.name),
+                    &format!("{covered}.length === 0"),
+                )?;
+            }
+        }
+        Ok(())
     })
 }
 

@@ -59,25 +59,24 @@ function pause(mayScroll) {
   const explanation = one('explanation');
   const text = explanation.parentElement;
   const question = id('question');
-  // On an upright phone, a beginner's whole step scrolls beneath the picture, so each part only has to come into sight.
-  const scrollsWhole = innerHeight > innerWidth && one('scene').matches('.for-beginners');
-  const buttons = all('.scene-buttons button').filter(it => scrollsWhole || it !== one('to-answers'));
+  const buttons = all('.scene-buttons button');
   const next = one('scene-next') ?? one('scene-reveal');
-  const holdsFor = (selector, isRight) =>
-    all(selector).every(it => {
-      if (scrollsWhole) it.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-      return isRight(it);
-    });
+  const holdsFor = (selector, isRight) => all(selector).every(isRight);
   const parts = [`${question} h3`, `${question} li`, id('remember'), ...buttons.map(it => id(it.dataset.testid))];
+  // Beneath a picture, the text takes none of the picture's two fifths of the height, and scrolls if the rest is too little.
+  const isBeneath = innerHeight > innerWidth;
+  const hasAllRoom = isBeneath && box(one('picture')).height <= 0.42 * innerHeight;
+  const leastText = isBeneath ? 55 : 35;
   // A first sentence that has become the caption stays here only for screen readers.
-  const isRead = mayScroll
-    ? heightInSight(text) >= Math.min(text.scrollHeight, 35)
+  const isRead = mayScroll || hasAllRoom
+    ? heightInSight(text) >= Math.min(text.scrollHeight, leastText)
     : !explanation.querySelector(':scope > :not(.unseen)') || holdsFor(id('explanation'), isInSight);
   return [
     ...parts.flatMap(part => unless(holdsFor(part, isInSight), `${part} is out of sight`)),
     ...unless(holdsFor(`${question} li, ${id('remember')}`, it => !overlap(box(it), box(next))), 'a button covers a text'),
     ...unless(next.scrollWidth <= next.clientWidth + 1, 'a label is cut'),
     ...unless(isRead, 'the explanation is cut'),
+    ...unless(!isBeneath || box(one('picture')).height >= 0.3 * innerHeight, 'the picture is too low'),
     ...headline(),
   ];
 }

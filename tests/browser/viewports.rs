@@ -72,8 +72,8 @@ fn call(page: &Page, call: &str) -> Result<Vec<String>> {
     Ok(serde_json::from_value(page.session().run(&script, &[])?)?)
 }
 
-/// What is wrong with the present pause in any room and language. The explanation may scroll only in a low window, and to make room
-/// for the reason of a wrong answer.
+/// What is wrong with the present pause in any room and language. The explanation may scroll only in a low window, to make room
+/// for the reason of a wrong answer, and beneath the picture of a phone.
 fn faults_of_pause(page: &Page, is_wrong: bool) -> Result<Vec<String>> {
     let mut found = Vec::new();
     for view in ROOMS {

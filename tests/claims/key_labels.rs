@@ -1,4 +1,5 @@
-//! Different keys have different labels in the catalogs, the logs and the captions of every system.
+//! Different keys have different labels in the catalogs, the logs and the captions of every system. An entry of a log shows
+//! its whole key or none of it.
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
@@ -13,7 +14,9 @@ use scraper::{ElementRef, Html};
 
 use crate::session::Store;
 use crate::texts::Voice;
-use crate::ui::cluster::entry_texts::{LONG_KEY_CHARS, SHORT_KEY_CHARS, command, keyed_value};
+use crate::ui::cluster::entry_texts::{
+    LONG_KEY_CHARS, SHORT_KEY_CHARS, command, keyed_value, value,
+};
 use crate::ui::cluster::views::static_html::{self, SCREENS};
 use crate::words::{self, KnownKeys, keyed_writes};
 
@@ -138,11 +141,16 @@ fn every_system_labels_similar_keys_differently() {
             );
             for chars in [SHORT_KEY_CHARS, LONG_KEY_CHARS] {
                 for known in [KnownKeys::of(console.run().frame()), KnownKeys::default()] {
-                    assert_distinct(
-                        entries
-                            .iter()
-                            .map(|entry| keyed_value(entry, &known, chars, 12)),
-                    );
+                    for entry in &entries {
+                        let subject = Subject::of_entry(entry);
+                        let key = String::from_utf8_lossy(subject.written_key().unwrap());
+                        let label = keyed_value(entry, &known, chars, 12);
+                        if key.len() <= chars && subject.value().is_some() {
+                            assert_eq!(label, format!("{key}←dune"), "{system:?}");
+                        } else if key.len() > chars {
+                            assert_eq!(label, value(entry, &known, 12), "{system:?}");
+                        }
+                    }
                 }
             }
         }

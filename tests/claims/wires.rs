@@ -1,16 +1,18 @@
 //! The band while messages move, and what the picture keeps when a node crashes. `marks::wires` has the conditions.
 
+use std::collections::BTreeSet;
+
 use glassraft_console::BlockingConsole;
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_world::{EventId, EventKind, Setup, SystemKind};
-use scraper::Html;
+use scraper::{ElementRef, Html};
 
 use crate::session::Store;
 use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
 use crate::ui::current_caption;
 
-use super::marks::element::texts;
+use super::marks::element::{attribute, inside, texts};
 use super::played::{Findings, check_picture};
 use super::{conclude, sampled_seeds};
 
@@ -167,15 +169,15 @@ fn the_crash_of_a_candidate_leaves_its_votes_in_the_picture() {
     let store = after(SystemKind::Etcd, &format!("{voted}; kill n3"));
     let votes = shown(&before, SCREENS[1], ".of-vote.reply text");
     assert!(!votes.is_empty());
-    assert_eq!(
-        shown(&store, SCREENS[1], ".of-vote.reply.doomed text"),
-        votes
-    );
+    let late = ".routine.reply.of-vote[aria-label*='to n3, will be lost']";
+    let drawn = Html::parse_fragment(&static_html::html(&store, SCREENS[1]));
+    assert_eq!(inside(drawn.root_element(), late).len(), votes.len());
+    assert_eq!(shown(&store, SCREENS[1], ".of-vote.reply text"), [""; 0]);
     assert_eq!(
         shown(&store, SCREENS[1], ".node-status.voted text"),
         [
+            "storing vote for n3",
             "voted for itself",
-            "voted for n3",
             "voted for n3",
             "voted for n3"
         ]
@@ -184,6 +186,75 @@ fn the_crash_of_a_candidate_leaves_its_votes_in_the_picture() {
     assert!(
         caption.contains("of the 3 votes that it needed"),
         "{caption}"
+    );
+}
+
+#[test]
+fn a_vote_that_waits_for_its_disk_says_so() {
+    for system in [SystemKind::Etcd, SystemKind::Raft] {
+        let asked = "link all latency 50ms..50ms; disk n2 sync 300ms..300ms; kill leader; run 200ms; campaign n3; run 90ms";
+        let labels = |lines: &str| {
+            shown(
+                &after(system, lines),
+                SCREENS[1],
+                "[data-testid='status-2'] title",
+            )
+        };
+        assert_eq!(
+            labels(asked),
+            ["storing vote for n3 · slow disk"],
+            "{system:?}"
+        );
+    }
+}
+
+#[test]
+fn rival_candidates_have_a_lane_each_and_no_idle_wires() {
+    let stand =
+        "link all latency 50ms..50ms; kill n1; run 200ms; campaign n2; campaign n4; campaign n5";
+    let store = after(SystemKind::Etcd, &format!("{stand}; run 40ms"));
+    let drawn = Html::parse_fragment(&static_html::html(&store, SCREENS[1]));
+    let height = |arrow: ElementRef<'_>| {
+        let place = attribute(
+            arrow.parent().and_then(ElementRef::wrap).unwrap(),
+            "transform",
+        );
+        place.split(' ').nth(1).unwrap().to_owned()
+    };
+    let lanes = BTreeSet::from_iter(
+        inside(drawn.root_element(), ".on-wire")
+            .into_iter()
+            .map(height),
+    );
+    assert!((2..=3).contains(&lanes.len()), "{lanes:?}");
+    assert!(!shown(&store, SCREENS[1], ".of-vote text").is_empty());
+    let unsent = after(SystemKind::Etcd, stand);
+    assert_eq!(shown(&unsent, SCREENS[1], ".link-place").len(), 0);
+}
+
+#[test]
+fn the_wire_of_a_client_follows_it_to_the_new_leader() {
+    let old = after(SystemKind::Raft, "run 1ms")
+        .view()
+        .frame
+        .leader()
+        .unwrap()
+        .node;
+    let lines = format!("{old}$ kv put x 1 &; kill {old}; until commit >= 1 within 10s");
+    let store = after(SystemKind::Raft, &lines);
+    let new = store.view().frame.leader().unwrap().node;
+    let drawn = Html::parse_fragment(&static_html::html(&store, SCREENS[1]));
+    let first = |selector: &str, name: &str| {
+        attribute(inside(drawn.root_element(), selector)[0], name).to_owned()
+    };
+    let number = |text: &str| text.split(' ').next().unwrap().parse::<f64>().unwrap();
+    let column = format!("[data-column='{}']", new.number());
+    let left = number(first(&column, "transform").trim_start_matches("translate("));
+    let width = number(&first(&format!("{column} .column-body"), "width"));
+    let end = number(first(".client-line", "d").rsplit('L').next().unwrap());
+    assert!(
+        new != old && (left..left + width).contains(&end),
+        "{end} is not at {new}"
     );
 }
 

@@ -171,6 +171,17 @@ if (window.parent !== window) {
   }).observe(document.documentElement);
 }
 
+// The one place that chooses among the layouts, which the style sheets and the components read from the root. A `low` window has
+// the panel beside the view and no height to spare, a `phone` has it below the view, and a `desk` has room for everything. The fourth
+// layout, the projector, is the user's choice and replaces the page, whatever the size of the window.
+const chooseLayout = () => {
+  const isLow = matchMedia("(height < 520px) and (width >= 640px)").matches;
+  const isNarrow = matchMedia("(width <= 1000px)").matches;
+  document.documentElement.dataset.layout = isLow ? "low" : isNarrow ? "phone" : "desk";
+};
+chooseLayout();
+window.addEventListener("resize", chooseLayout);
+
 document.documentElement.dataset.theme = stored("glassraft.theme") ?? "";
 startScreen.classList.toggle("sketched", opensPlainCluster());
 new MutationObserver((_, observer) => {

@@ -86,10 +86,9 @@ fn check_box(
 ) -> Result<(), String> {
     let name = texts(client, ".name").join(" ");
     let says = texts(client, ".detail").join(" ");
-    let name = name
-        .strip_suffix(&format!(" at {}", node.node))
-        .unwrap_or(&name);
-    let name = if name == format!("→ {}", node.node) {
+    let server = rendered.frame.server_of_client(node.node);
+    let name = name.strip_suffix(&format!(" at {server}")).unwrap_or(&name);
+    let name = if name == format!("→ {server}") {
         "client"
     } else {
         name

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::PeerProgress;
 use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
 use scraper::ElementRef;
@@ -125,12 +126,19 @@ fn check_fields(
     ensure(has(row, "[data-field='currentTerm']"), || {
         "it has no term".to_owned()
     })?;
+    let leader = newest_leader(rendered.frame).filter(|leader| leader.node != node.node);
+    let progress = leader.and_then(|leader| rendered.frame.progress(leader.node, node.node));
+    let believed = |index: fn(&PeerProgress) -> u64| {
+        progress.map_or("–".to_owned(), |peer| index(&peer).to_string())
+    };
     for field in inside(row, "[data-field]") {
         let name = attribute(field, "data-field");
         let shown = text(field);
         let is_so = match name {
             "currentTerm" => shown == node.term.to_string(),
             "votedFor" => shown == node.vote.map_or("–".to_owned(), |vote| vote.to_string()),
+            "nextIndex" => shown == believed(PeerProgress::next_index),
+            "matchIndex" => shown == believed(PeerProgress::match_index),
             "commitIndex" => shown == node.commit.to_string(),
             "lastApplied" if node.role().is_none() => shown == "–",
             "lastApplied" => shown == node.applied_index().to_string(),

@@ -2,7 +2,7 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_run::NodeFrame;
-use glassraft_world::MessageKind;
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent};
 
 use super::element::{ensure, has_class, node_in, texts};
 use super::rendered::{Rendered, delivered};
@@ -53,6 +53,14 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
             node.role() == Some(Role::Candidate) && node.vote == NodeId::parse(name)
         }
         ["voted", "for", name] => node.vote == NodeId::parse(name),
+        ["storing", "its", "own", "vote"] => {
+            node.vote == Some(node.node) && has_unsent_vote(node, rendered)
+        }
+        ["storing", "vote", "for", name] => {
+            node.role().is_some()
+                && node.vote == NodeId::parse(name)
+                && has_unsent_vote(node, rendered)
+        }
         ["refused", name] => candidate(name).is_some_and(|own| {
             end(node) > end(own)
                 && delivered(rendered, node.node, 0).any(|packet| {
@@ -66,4 +74,29 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
         ["slow", "clock"] => node.machine.clock_ppm < 0,
         _ => false,
     }
+}
+
+/// Whether a node has not announced its vote since it cast it, or since it was last asked for it.
+fn has_unsent_vote(node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+    let past = (0..rendered.frame.events).rev();
+    let mut events = past.filter_map(|id| rendered.run.trace().get(EventId(id)));
+    let last = events.find_map(|event| match &event.kind {
+        EventKind::Node {
+            node: at,
+            event: NodeEvent::Voted { .. },
+        } if *at == node.node => Some(true),
+        EventKind::Delivered { packet, .. }
+            if packet.to == node.node && packet.kind == MessageKind::VoteRequest =>
+        {
+            (node.vote == Some(packet.from)).then_some(true)
+        }
+        EventKind::Sent { packet, .. }
+            if packet.from == node.node && packet.kind == MessageKind::VoteResponse =>
+        {
+            (!packet.reject && u64::from(packet.term) == node.term && node.vote == Some(packet.to))
+                .then_some(false)
+        }
+        _ => None,
+    });
+    last == Some(true)
 }

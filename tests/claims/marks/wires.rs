@@ -50,6 +50,16 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             .map_err(|error| format!("“{}” from {from} to {to}: {error}", text(arrow)))?;
         marks.push((text(arrow), bounds));
     }
+    for quiet in rendered.peek(".network .routine") {
+        let (id, packet) = sent(quiet, rendered)?;
+        route(packet.from, packet.to, rendered)?;
+        // A message with news may do without its label only if its receiver is down, or has given away the vote that it asks for.
+        let receiver = &rendered.frame.nodes[packet.to.index()];
+        let has_voted = receiver.term == u64::from(packet.term) && receiver.vote.is_some();
+        if receiver.role().is_none() || packet.kind == MessageKind::VoteRequest && has_voted {
+            drawn.push(id);
+        }
+    }
     if rendered.frame.nodes.len() <= MAX_ROOMY_NODES {
         check_nothing_is_covered(&marks, rendered)?;
     }

@@ -1,4 +1,4 @@
-//! The app: its layout, dialogs, keys and notices.
+//! The app: its layout, dialogs and keys.
 
 use std::rc::Rc;
 
@@ -9,10 +9,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::model::{ManualPage, Notice, PageDialog, PageView, Screen, Tab};
-use crate::session::{
-    LearnCommand, LectureCommand, LessonView, SessionCommand, Store, View, use_store, use_view,
-};
+use crate::model::{ManualPage, PageDialog, PageView, Screen, Tab};
+use crate::session::{LessonView, SessionCommand, Store, View, use_store, use_view};
 use crate::ui::cluster::client::{self, Request};
 use crate::ui::cluster::legend::Explainer;
 use crate::ui::cluster::playback::Playback;
@@ -32,12 +30,11 @@ use crate::ui::learn::assignment::AssignmentPage;
 use crate::ui::learn::experiment::{ExperimentPage, TrialBar};
 use crate::ui::learn::lab_trace::TracePage;
 use crate::ui::learn::side_by_side::SideBySide;
-use crate::ui::learn::{LearnPage, StorageWarning};
-use crate::ui::shared::dates;
+use crate::ui::learn::{LearnPage, use_storage_warning};
 use crate::ui::shared::search::Search;
 use crate::ui::shared::sessions::Sessions;
 use crate::ui::shared::share::Share;
-use crate::ui::shared::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
+use crate::ui::shared::widgets::{Button, Dialog, PtrEq, density_class};
 use crate::ui::teach::TeachPage;
 use crate::ui::teach::class::{ForPhones, Join};
 use crate::ui::teach::speaker::Speaker;
@@ -49,7 +46,8 @@ use super::cluster::side_panel::Panel;
 use super::shared::header::Header;
 use super::shared::help::Help;
 use super::shared::language::InLanguage;
-use super::shared::shortcuts::{KeyAction, key_action, shown_notice};
+use super::shared::notice::NoticePlace;
+use super::shared::shortcuts::{KeyAction, key_action};
 use super::teach::outline::Outline;
 use super::teach::presenting::{Blank, Presenting};
 
@@ -140,6 +138,9 @@ fn Page() -> Html {
     });
     let is_full = page == PageView::Full || screen.name().is_some() || is_real;
     let has_marks = is_full && screen.shows_run() && !is_real;
+    let storage_warning = use_storage_warning();
+    // The cluster has its notices in the panel, and the projector below the picture. Other pages have them at the top.
+    let mut has_own_notices = false;
     let main = match (screen, table) {
         _ if is_real => html! { <Attached /> },
         (Screen::Learn, _) => html! { <LearnPage /> },
@@ -166,6 +167,7 @@ fn Page() -> Html {
         ),
         (_, Some(draft)) => html! { <TableWithAnswers {draft} /> },
         _ if is_full => {
+            has_own_notices = true;
             html! {
                 <main class={classes!("whole", is_plain.then_some("plain-lesson"))}>
                     <ViewsWithActions /><Playback /><Drawer /><Panel />
@@ -173,7 +175,10 @@ fn Page() -> Html {
             }
         }
         _ if page == PageView::Embedded => html! { <Embedded /> },
-        _ => html! { <Presenting /> },
+        _ => {
+            has_own_notices = true;
+            html! { <Presenting /> }
+        }
     };
     let search = html! { <Search on_dialog={on_dialog.clone()} on_open={on_close.clone()} /> };
     let content = html! {
@@ -181,7 +186,8 @@ fn Page() -> Html {
             <Join {class} {address} />
         } else {
             if is_full { { skip_link() }<Header {on_dialog} /> }
-            <NoticeBar />
+            if !has_own_notices { <NoticePlace hint={storage_warning} /> }
+            <TrialBar />
             { main }
             <div>if has_marks { <Explainer requested={*dialog} on_dialog={set_dialog} /> }</div>
             <QuestionsDialog />
@@ -290,39 +296,4 @@ fn listen_to_clicks() -> EventListener {
             browser::blur();
         }
     })
-}
-
-/// The current notice.
-#[component]
-fn NoticeBar() -> Html {
-    let notice = use_view(shown_notice);
-    let store = use_store();
-    let alert = notice.map(|notice: Rc<Notice>| {
-        let offer = match &*notice {
-            Notice::Restored(_) => Some(("new-session", texts::sessions::start_new_run().into(), SessionCommand::StartFresh)),
-            Notice::BranchStarted { parent: (id, name), .. } => {
-                let label = texts::branches::back_to(name).text();
-                Some(("back-to-branch", label, SessionCommand::SwitchBranch(*id)))
-            }
-            Notice::RunReplaced | Notice::RunStarted => {
-                Some(("back-to-run", texts::header::run_before().into(), LectureCommand::SwapRuns.into()))
-            }
-            Notice::TaskLeft(task) => {
-                let command = LearnCommand::ReturnToTask(task.clone());
-                Some(("back-to-task", texts::tasks::back().into(), command.into()))
-            }
-            Notice::PromiseBroken { at, .. } => Some(("to-broken", texts::event_list::go_there().into(), SessionCommand::GoTo(at.0 + 1))),
-            _ => None,
-        };
-        html! {
-            <div class="notice" role="alert">
-                <p data-testid="notice">{ phrase_html(&dates::notice(&notice)) }</p>
-                if let Some((test_id, label, command)) = offer {
-                    <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button>
-                }
-                <button type="button" onclick={store.on_click(SessionCommand::DismissNotice)}>{ texts::common::dismiss() }</button>
-            </div>
-        }
-    });
-    html! { <div>{ alert }<StorageWarning /><TrialBar /></div> }
 }

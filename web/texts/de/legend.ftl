@@ -202,8 +202,8 @@ messages-about = Die Leitungen sind Netzverbindungen, und jeder Pfeil darauf ist
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. Die kleinen Zeichen ohne Beschriftung sind Heartbeats und die Antworten darauf.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. Wie seine Antwort und jede bedeutungslos gewordene Nachricht ist er ein kleines Zeichen ohne Beschriftung.
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. In Consul können die kleinen Zeichen ohne Beschriftung auch Gossip sein.
@@ -511,8 +511,8 @@ variables-about = currentTerm ist der höchste Term, den ein Knoten gesehen hat,
 # arrival = Message just received
 arrival = Eben empfangene Nachricht
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = Der Pfeil führt vom Absender zu dem Knoten, der in diesem Schritt eine Nachricht bearbeitet.
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = Der Pfeil führt vom Absender zum Empfänger der Nachricht, um die es in diesem Schritt geht.
 
 # lane = A node's line
 lane = Linie eines Knotens

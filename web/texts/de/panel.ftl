@@ -185,6 +185,9 @@ welcome-redis = Einer, der Primary, führt jede Änderung aus und gibt sie danac
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Nur er hat die Daten, also kann niemand übernehmen, wenn er ausfällt.
 
+# welcome-title = One catalog, many copies
+welcome-title = Ein Katalog, viele Kopien
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = etcd kopiert einen Bücherkatalog auf jeden Rechner. Raft hält die Kopien gleich.
 

@@ -10,6 +10,15 @@ voted-for = stimmte für { $node }
 # voted-for-itself = voted for itself
 voted-for-itself = stimmte für sich
 
+# stores-vote = storing vote for { $node }
+stores-vote = sichert Stimme für { $node }
+
+# stores-own-vote = storing its own vote
+stores-own-vote = sichert eigene Stimme
+
+# stores-vote-short = storing
+stores-vote-short = sichert
+
 # refused = refused { $node }
 refused = lehnte { $node } ab
 

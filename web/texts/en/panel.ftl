@@ -28,6 +28,7 @@ welcome-raft = They keep the copies alike with Raft, a set of rules by which the
 welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
 welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
 welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-title = One catalog, many copies
 welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-program = Each server runs your program on a simulated network.
 

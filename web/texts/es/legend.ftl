@@ -202,8 +202,8 @@ messages-about = Los cables son conexiones de red, y cada flecha en un cable es 
 # heartbeat = Heartbeat
 heartbeat = Latido
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. Las marquitas sin rótulo son latidos y sus respuestas.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. Como su respuesta y todo mensaje que ya no importa, es una marquita sin rótulo.
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. En Consul, las marquitas sin rótulo también pueden ser gossip.
@@ -511,8 +511,8 @@ variables-about = currentTerm es el último mandato que ha visto un nodo, y vote
 # arrival = Message just received
 arrival = Mensaje recién recibido
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = La flecha va del remitente al nodo que atiende un mensaje en este paso.
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = La flecha va del emisor al receptor del mensaje del que trata este paso.
 
 # lane = A node's line
 lane = Línea de un nodo

@@ -185,6 +185,9 @@ welcome-redis = Una de ellas, el primario, hace cada cambio y después lo pasa a
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Tiene la única copia, así que nadie puede relevarla si falla.
 
+# welcome-title = One catalog, many copies
+welcome-title = Un catálogo, muchas copias
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = etcd copia un catálogo de libros en cada máquina. Raft mantiene iguales las copias.
 

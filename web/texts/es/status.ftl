@@ -10,6 +10,15 @@ voted-for = votó por { $node }
 # voted-for-itself = voted for itself
 voted-for-itself = votó por sí mismo
 
+# stores-vote = storing vote for { $node }
+stores-vote = guarda voto por { $node }
+
+# stores-own-vote = storing its own vote
+stores-own-vote = guarda su propio voto
+
+# stores-vote-short = storing
+stores-vote-short = guarda
+
 # refused = refused { $node }
 refused = rechazó a { $node }
 

@@ -202,8 +202,8 @@ messages-about = Les fils sont des connexions réseau, et chaque flèche sur un 
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Les petites marques sans étiquette sont les heartbeats et leurs réponses.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Comme sa réponse et tout message devenu sans effet, c'est une petite marque sans étiquette.
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Dans Consul, les petites marques sans étiquette peuvent aussi être du gossip.
@@ -511,8 +511,8 @@ variables-about = currentTerm est le dernier mandat qu’un nœud a vu, et voted
 # arrival = Message just received
 arrival = Message tout juste reçu
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = La flèche va de l’expéditeur au nœud qui traite un message à cette étape.
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = La flèche va de l'expéditeur au destinataire du message dont il est question à cette étape.
 
 # lane = A node's line
 lane = Ligne d’un nœud

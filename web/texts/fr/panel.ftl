@@ -185,6 +185,9 @@ welcome-redis = L’un d’eux, le primaire, fait chaque modification, puis la t
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Lui seul détient les données, donc rien ne peut prendre le relais s’il tombe.
 
+# welcome-title = One catalog, many copies
+welcome-title = Un catalogue, des copies
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = etcd copie un catalogue de livres sur chaque machine. Raft garde ces copies identiques.
 

@@ -10,6 +10,15 @@ voted-for = a voté pour { $node }
 # voted-for-itself = voted for itself
 voted-for-itself = a voté pour soi
 
+# stores-vote = storing vote for { $node }
+stores-vote = écrit son vote pour { $node }
+
+# stores-own-vote = storing its own vote
+stores-own-vote = écrit son propre vote
+
+# stores-vote-short = storing
+stores-vote-short = écrit
+
 # refused = refused { $node }
 refused = a refusé { $node }
 

@@ -202,8 +202,8 @@ messages-about = 配線はネットワーク接続で、その上の矢印は受
 # heartbeat = Heartbeat
 heartbeat = ハートビート
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。ラベルのない小さな印が、ハートビートとその応答です。
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。その応答や、もう意味のないメッセージと同じく、ラベルのない小さな印で表します。
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。Consulでは、ラベルのない小さな印がゴシップの場合もあります。
@@ -511,8 +511,8 @@ variables-about = currentTermはノードが知る最新の任期、votedForは�
 # arrival = Message just received
 arrival = 受信直後のメッセージ
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = 矢印は、送信元から、このステップでメッセージを処理するノードへ向かいます。
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = 矢印は、このステップで扱うメッセージの送信元から宛先へ向かいます。
 
 # lane = A node's line
 lane = ノードの線

@@ -185,6 +185,9 @@ welcome-redis = そのうち1台のプライマリが変更を行い、後から
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = 他にコピーがないので、故障しても代わりはいません。
 
+# welcome-title = One catalog, many copies
+welcome-title = 1つのカタログ、複数のコピー
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = etcdは各コンピューターに本のカタログのコピーを置き、Raftで内容を揃えます。
 

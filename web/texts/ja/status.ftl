@@ -10,6 +10,15 @@ voted-for = { $node }に投票
 # voted-for-itself = voted for itself
 voted-for-itself = 自分に投票
 
+# stores-vote = storing vote for { $node }
+stores-vote = { $node }への票を保存中
+
+# stores-own-vote = storing its own vote
+stores-own-vote = 自分への票を保存中
+
+# stores-vote-short = storing
+stores-vote-short = 保存中
+
 # refused = refused { $node }
 refused = { $node }を拒否
 

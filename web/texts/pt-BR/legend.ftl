@@ -202,8 +202,8 @@ messages-about = Os fios são conexões de rede, e cada seta em um fio é uma me
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. As pequenas marcas sem rótulo são heartbeats e suas respostas.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. Como sua resposta e toda mensagem que já não importa, é uma pequena marca sem rótulo.
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. No Consul, as pequenas marcas sem rótulo também podem ser gossip.
@@ -511,8 +511,8 @@ variables-about = currentTerm é o último mandato que o nó viu, e votedFor, se
 # arrival = Message just received
 arrival = Mensagem recém-recebida
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = A seta vai do remetente ao nó que trata uma mensagem neste passo.
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = A seta vai do remetente ao destinatário da mensagem de que trata este passo.
 
 # lane = A node's line
 lane = Linha de um nó

@@ -185,6 +185,9 @@ welcome-redis = Um deles, o primário, faz cada mudança e depois a repassa aos 
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Ele tem a única cópia, então ninguém pode assumir se ele cair.
 
+# welcome-title = One catalog, many copies
+welcome-title = Um catálogo, várias cópias
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = O etcd copia um catálogo de livros para cada máquina. O Raft mantém as cópias iguais.
 

@@ -10,6 +10,15 @@ voted-for = votou em { $node }
 # voted-for-itself = voted for itself
 voted-for-itself = votou em si
 
+# stores-vote = storing vote for { $node }
+stores-vote = gravando voto em { $node }
+
+# stores-own-vote = storing its own vote
+stores-own-vote = gravando o próprio voto
+
+# stores-vote-short = storing
+stores-vote-short = gravando
+
 # refused = refused { $node }
 refused = recusou { $node }
 

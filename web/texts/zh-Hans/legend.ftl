@@ -202,8 +202,8 @@ messages-about = 连线是网络连接，线上的每个箭头是一条指向接
 # heartbeat = Heartbeat
 heartbeat = 心跳
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
-heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。没有文字的小标记就是心跳及其回复。
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. Like its reply, and like any message that no longer matters, it is a small mark without a label.
+heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。它和它的回复以及已无关紧要的消息一样，是没有文字的小标记。
 
 # heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
 heartbeat-in-consul = 心跳是领导者定期发出的消息，让跟随者不发起选举。在 Consul 中，没有文字的小标记也可能是 gossip 消息。
@@ -511,8 +511,8 @@ variables-about = currentTerm 是节点见过的最新任期，votedFor 是它�
 # arrival = Message just received
 arrival = 刚收到的消息
 
-# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
-arrival-about = 箭头从发送方指向在这一步处理消息的节点。
+# arrival-about = The arrow leads from the sender to the receiver of the message that this step is about.
+arrival-about = 箭头从这一步所涉及消息的发送方指向接收方。
 
 # lane = A node's line
 lane = 节点的横线

@@ -185,6 +185,9 @@ welcome-redis = 其中一台是主节点，它先执行变更，再传给其他�
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = 目录仅此一份，一旦它出故障，谁也无法接替。
 
+# welcome-title = One catalog, many copies
+welcome-title = 一份目录，多个副本
+
 # welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
 welcome-briefly = etcd 在每台电脑上存一份图书目录，Raft 让它们保持一致。
 

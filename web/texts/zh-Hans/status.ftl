@@ -10,6 +10,15 @@ voted-for = 投给 { $node }
 # voted-for-itself = voted for itself
 voted-for-itself = 投给自己
 
+# stores-vote = storing vote for { $node }
+stores-vote = 正在保存给 { $node } 的票
+
+# stores-own-vote = storing its own vote
+stores-own-vote = 正在保存自己的票
+
+# stores-vote-short = storing
+stores-vote-short = 保存中
+
 # refused = refused { $node }
 refused = 拒绝了 { $node }
 

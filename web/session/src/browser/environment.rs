@@ -10,7 +10,7 @@ use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 use crate::model::Day;
 
 /// Whether there is a browser. Native tests have none.
-const IN_BROWSER: bool = cfg!(target_family = "wasm");
+pub(super) const IN_BROWSER: bool = cfg!(target_family = "wasm");
 
 /// The browser's monotonic clock, in ms. Without a browser, it stands still.
 pub fn now_ms() -> f64 {
@@ -286,22 +286,12 @@ pub(crate) fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }
 
-/// Whether the editor for a table stands above its answers, as `what-if.css` decides.
-pub fn is_single_column() -> bool {
-    IN_BROWSER && matches_media("(max-width: 1000px), (max-height: 519px)")
-}
-
-/// Whether a lesson's text stands beneath its picture, as `scenes.css` decides. In a low window, it stands beside it.
-pub fn is_text_beneath_picture() -> bool {
-    IN_BROWSER && matches_media("(max-width: 1000px) and (min-height: 520px)")
-}
-
 /// Whether the user points with a finger.
 pub fn is_touch_screen() -> bool {
     IN_BROWSER && matches_media("(pointer: coarse)")
 }
 
-pub(super) fn matches_media(query: &str) -> bool {
+fn matches_media(query: &str) -> bool {
     let list = window().match_media(query).ok().flatten();
     list.is_some_and(|list| list.matches())
 }

@@ -14,6 +14,7 @@ mod file;
 mod focus;
 mod folders;
 mod language;
+mod layout;
 mod live;
 mod mirror;
 mod modal;
@@ -38,9 +39,9 @@ pub use dom::{
 pub use encoder::{Encoder, can_write};
 pub use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, has_manual, is_file,
-    is_hidden, is_single_column, is_text_beneath_picture, is_touch_screen, keep_storage, next_task,
-    now_ms, open_tab, prefers_reduced_motion, print, public_address, random, random_seed, reload,
-    sleep, store, store_in_tab, stored, stored_in_tab, today, with_own_language,
+    is_hidden, is_touch_screen, keep_storage, next_task, now_ms, open_tab, prefers_reduced_motion,
+    print, public_address, random, random_seed, reload, sleep, store, store_in_tab, stored,
+    stored_in_tab, today, with_own_language,
 };
 pub use failure::show_failures;
 pub use file::{
@@ -49,6 +50,7 @@ pub use file::{
 pub use focus::{follow_focus, take_lost_focus};
 pub use folders::{ChosenFile, dropped_files, take_chosen_files};
 pub use language::{choose_language, languages, set_language};
+pub use layout::{is_desk, use_desk};
 pub use live::{
     Connection, from_json, get_live, is_saved_run, is_served_live, live_program, live_token,
     post_live,
@@ -61,7 +63,7 @@ pub use rendering::hand_to_yew;
 pub use repeated_input::ignore_repeated_input;
 pub use search::{has_command_key, index_file, is_search_key};
 pub use second_window::{SecondWindow, has_one_screen};
-pub use size::{Size, shrink_to_fit, use_size, use_wide_window};
+pub use size::{Size, shrink_to_fit, use_size};
 pub use trace::{TraceError, TraceViewer, holds_trace};
 pub use undo_key::undo_key;
 

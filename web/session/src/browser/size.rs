@@ -1,13 +1,9 @@
 //! Sizes of elements.
 
-use gloo::events::EventListener;
-use gloo::utils::window;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
-
-use super::environment::matches_media;
 
 /// The inner size of an element in CSS pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -28,19 +24,6 @@ pub fn use_size(node: &NodeRef) -> Size {
         move || drop(observer)
     });
     *size
-}
-
-/// Whether the window has room for a full panel beside the view. The style sheets divide the layouts at the same sizes.
-#[hook]
-pub fn use_wide_window() -> bool {
-    let is_wide = || matches_media("(min-width: 1001px) and (min-height: 520px)");
-    let known = use_state_eq(is_wide);
-    let set = known.setter();
-    use_effect_with((), move |()| {
-        let listener = EventListener::new(&window(), "resize", move |_| set.set(is_wide()));
-        move || drop(listener)
-    });
-    *known
 }
 
 /// Observes an element until it is dropped.

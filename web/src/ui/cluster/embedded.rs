@@ -38,9 +38,7 @@ pub(crate) fn Embedded() -> Html {
             <div class="embedded-row">
                 <Buttons />
                 if offers_rules {
-                    <button type="button" data-testid="show-rules" aria-expanded={shows_rules.to_string()} onclick={toggle_rules}>
-                        { texts::views::rules() }
-                    </button>
+                    <Button test_id="show-rules" label={texts::views::rules()} is_expanded={shows_rules} onclick={toggle_rules} />
                 }
                 <OpenFull />
             </div>

@@ -13,8 +13,8 @@ use crate::words::{self, KnownKeys, shortened};
 /// The maximum length of a spelled-out value.
 const MAX_VALUE_CHARS: usize = 40;
 
-/// How much of its key an entry shows where there is room, and where there is little.
-pub(crate) const LONG_KEY_CHARS: usize = 12;
+/// The longest key that an entry shows where there is room, and where there is little.
+pub(crate) const LONG_KEY_CHARS: usize = 16;
 pub(crate) const SHORT_KEY_CHARS: usize = 4;
 
 /// The index and term that identify an entry. Two logs that share such an entry are identical up to its index.
@@ -82,7 +82,7 @@ pub(crate) fn key_lengths(frame: &Frame) -> &'static [usize] {
     }
 }
 
-/// Like [`value`], but with the key unless `key_chars` is 0: `x←5`, or `del x`.
+/// Like [`value`], but with the whole key if that has at most `key_chars` bytes: `x←5`, or `del x`.
 pub(crate) fn keyed_value(
     entry: &LogEntry,
     known: &KnownKeys,
@@ -90,18 +90,16 @@ pub(crate) fn keyed_value(
     max_chars: usize,
 ) -> String {
     let text = value(entry, known, max_chars);
-    if key_chars == 0 {
-        return text;
-    }
     let subject = Subject::of_entry(entry);
+    let key = subject.written_key().or(entry.read_key());
+    let Some(key) = key.filter(|own| (1..=key_chars).contains(&own.len())) else {
+        return text;
+    };
     match (&subject, subject.value()) {
         (Subject::Put { .. } | Subject::Command(_), Some(_)) if !is_made_up(entry) => {
-            known.with_key(subject.written_key(), key_chars, &text)
+            known.with_key(Some(key), key_chars, &text)
         }
-        (Subject::Command(_), None) => match subject.written_key().or(entry.read_key()) {
-            Some(key) => format!("{text} {}", known.label(key, key_chars)),
-            None => text,
-        },
+        (Subject::Command(_), None) => format!("{text} {}", known.label(key, key_chars)),
         _ => text,
     }
 }

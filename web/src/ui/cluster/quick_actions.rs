@@ -28,12 +28,12 @@ const FIRST_NUMBER: u64 = 10_000_000;
 /// Whether the actions stand in the panel, rather than below the view.
 #[hook]
 pub(crate) fn use_actions_in_panel() -> bool {
-    let is_wide = browser::use_wide_window();
+    let is_desk = browser::use_desk();
     let has_room = use_view(|view| {
         let is_guided = view.throttled.lesson.is_some() || view.throttled.task.is_some();
         !is_guided && view.drawer.is_none_or(|tab| tab == Tab::Console)
     });
-    is_wide && has_room
+    is_desk && has_room
 }
 
 /// Whether the nodes take the requests of the client's form. In a cluster with Kubernetes, `kubectl` does the writing, and a student's
@@ -107,7 +107,7 @@ pub(crate) fn QuickActions() -> Html {
         on_click(&store, move |_| command(&writing))
     };
     let act = |command: fn(&View) -> Option<SessionCommand>| on_click(&store, command);
-    let is_wide = browser::use_wide_window();
+    let is_desk = browser::use_desk();
     let is_asking = use_view(View::asks_for_request);
     html! {
         <div class="quick-actions" role="group" aria-label={texts::quick_actions::label()}>
@@ -139,7 +139,7 @@ pub(crate) fn QuickActions() -> Html {
                 </span>
             </p>
             if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }
-            if !is_wide { <UndoButtons /> }
+            if !is_desk { <UndoButtons /> }
         </div>
     }
 }

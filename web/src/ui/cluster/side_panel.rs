@@ -9,10 +9,12 @@ use crate::ui::cluster::explain::{Explain, Noticed};
 use crate::ui::cluster::menu::PLACE_IN_PANEL;
 use crate::ui::cluster::programs::violation::Explanation;
 use crate::ui::cluster::quick_actions::{QuickActions, use_actions_in_panel};
+use crate::ui::cluster::tools::console::{Status, has_status_outside_console};
 use crate::ui::cluster::tools::drawer::{Tabs, Tool};
-use crate::ui::learn::QuizPanel;
 use crate::ui::learn::lessons::LessonPanel;
 use crate::ui::learn::tasks::TaskPanel;
+use crate::ui::learn::{QuizPanel, use_storage_warning};
+use crate::ui::shared::notice::NoticePlace;
 use crate::ui::shared::widgets::use_lost_focus;
 
 #[component]
@@ -33,9 +35,14 @@ pub(crate) fn Panel() -> Html {
         _ => html! { <><Explanation /><Explain /></> },
     };
     let has_actions = use_actions_in_panel();
+    let storage_warning = use_storage_warning();
+    let hint = use_view(has_status_outside_console)
+        .then(|| html! { <Status /> })
+        .or(storage_warning);
     let panel = use_lost_focus();
     html! {
         <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>
+            <NoticePlace {hint} />
             <div id={PLACE_IN_PANEL} />
             <div hidden={drawer.is_none()}>if let Some(tab) = drawer { <Tabs {tab} /> }</div>
             { content }

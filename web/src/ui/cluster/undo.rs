@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::model::Undoable;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, Weight};
 
 /// The buttons *Undo* and *Redo*. *Undo* stays while there is something to redo, so that neither button moves under the pointer.
 #[component]
@@ -30,16 +30,12 @@ pub(crate) fn UndoButtons() -> Html {
     html! {
         <div class="undo-redo">
             if undoable.or(redoable).is_some() {
-                <button type="button" class="with-icon quiet" data-testid="undo" data-repeats="true" disabled={undoable.is_none()}
-                    aria-label={undo.clone()} title={undo.clone()} onclick={store.on_click(SessionCommand::Undo)}>
-                    { icon(LuUndo2) }<span class="undo-name">{ undo }</span>
-                </button>
+                <Button test_id="undo" label={undo.clone()} title={undo} icon={LuUndo2} weight={Weight::Quiet} repeats=true
+                    is_disabled={undoable.is_none()} onclick={store.on_click(SessionCommand::Undo)} />
             }
             if let Some(redo) = redo {
-                <button type="button" class="with-icon quiet" data-testid="redo" data-repeats="true" aria-label={redo.clone()} title={redo}
-                    onclick={store.on_click(SessionCommand::Redo)}>
-                    { icon(LuRedo2) }
-                </button>
+                <Button test_id="redo" label={redo} icon={LuRedo2} is_icon_only=true weight={Weight::Quiet} repeats=true
+                    onclick={store.on_click(SessionCommand::Redo)} />
             }
         </div>
     }

@@ -28,6 +28,6 @@ mod topics;
 
 pub(crate) use next_step::StartHere;
 pub(crate) use page::LearnPage;
-pub(crate) use progress_file::StorageWarning;
+pub(crate) use progress_file::use_storage_warning;
 pub(crate) use quiz::QuizPanel;
 pub(crate) use topics::topic_tile;

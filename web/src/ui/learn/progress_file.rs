@@ -1,6 +1,5 @@
 //! Saving a student's progress as a file, and the warning when that is the only way to keep it.
 
-use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::{PageView, ProgressFile};
@@ -19,18 +18,16 @@ pub(super) fn save_button(store: &Store, test_id: &'static str) -> Html {
 
 /// The warning that the browser does not store the progress. Unlike a notice, it stays for as long as it is true, and covers nothing. A
 /// projector or a frame in another page shows nobody's progress, so neither has it.
-#[component]
-pub(crate) fn StorageWarning() -> Html {
+#[hook]
+pub(crate) fn use_storage_warning() -> Option<Html> {
     let store = use_store();
     let is_shown = use_view(|view| view.progress.is_unstored && view.page == PageView::Full);
-    html! {
-        <div>
-            if is_shown {
-                <div class="storage-warning" role="alert" data-testid="storage-warning">
-                    <p>{ texts::learn::not_stored() }</p>
-                    { save_button(&store, "rescue-progress") }
-                </div>
-            }
-        </div>
-    }
+    is_shown.then(|| {
+        html! {
+            <div role="alert" data-testid="storage-warning">
+                <p>{ texts::learn::not_stored() }</p>
+                { save_button(&store, "rescue-progress") }
+            </div>
+        }
+    })
 }

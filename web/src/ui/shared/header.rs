@@ -282,12 +282,12 @@ fn RunMenu() -> Html {
             // Without its programs, a run cannot be restarted.
             if start.system != SystemKind::Maelstrom {
                 { nodes(&store, start) }
-                <button type="button" data-testid="add-node" disabled={!can_grow}
-                    onclick={on_click(&store, |view| add_node(view).ok())}>{ texts::header::add_node() }</button>
+                <Button test_id="add-node" label={texts::header::add_node()} is_disabled={!can_grow}
+                    onclick={on_click(&store, |view| add_node(view).ok())} />
                 { seed(&store, start.seed) }
             }
-            <button type="button" data-testid="run-before" disabled={!has_former} title={texts::header::run_before_hint()}
-                onclick={store.on_click(LectureCommand::SwapRuns)}>{ texts::header::run_before() }</button>
+            <Button test_id="run-before" label={texts::header::run_before()} title={texts::header::run_before_hint()}
+                is_disabled={!has_former} onclick={store.on_click(LectureCommand::SwapRuns)} />
         </>
     }
 }

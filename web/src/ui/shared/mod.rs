@@ -6,6 +6,7 @@ pub(crate) mod header;
 pub(crate) mod help;
 pub(crate) mod kept_state;
 pub(crate) mod language;
+pub(crate) mod notice;
 pub(crate) mod search;
 pub(crate) mod sessions;
 pub(crate) mod share;

@@ -3,16 +3,13 @@
 //! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
 //! there letters act. In a step with a question, they are answers. Only `Y`, with which no command begins, asks why in both modes.
 
-use std::rc::Rc;
-
 use glassraft_base::NodeId;
 use glassraft_world::SystemKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::model::{
-    Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic,
-    next_picture,
+    Inspection, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic, next_picture,
 };
 use crate::session::{
     ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView, PlanCommand,
@@ -25,6 +22,7 @@ use crate::ui::cluster::actions::{
 use crate::ui::cluster::futures::futures_key;
 use crate::ui::cluster::what_happens_if::ask_by_key;
 use crate::ui::cluster::why::{list_key, why_key};
+use crate::ui::shared::notice::shown_notice;
 use crate::{browser, words};
 
 /// Elements that handle all keys themselves, apart from Escape.
@@ -168,22 +166,6 @@ fn undo_command(key: &str, view: &View) -> Option<SessionCommand> {
         "Undo" => view.throttled.undoable.and(Some(SessionCommand::Undo)),
         _ => view.throttled.redoable.and(Some(SessionCommand::Redo)),
     }
-}
-
-/// The notice, unless a class does not need it.
-pub(crate) fn shown_notice(view: &View) -> Option<Rc<Notice>> {
-    let notice = view
-        .notice
-        .clone()
-        .filter(|it| view.seen_by().is_none() || !matches!(**it, Notice::PromiseBroken { .. }))?;
-    let is_minor = matches!(
-        *notice,
-        Notice::BranchStarted { .. }
-            | Notice::Restored(_)
-            | Notice::RunReplaced
-            | Notice::RunStarted
-    );
-    (view.page != PageView::Presenting && view.seen_by().is_none() || !is_minor).then_some(notice)
 }
 
 fn is_modifier(key: &str) -> bool {

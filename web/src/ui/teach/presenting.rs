@@ -1,4 +1,5 @@
-//! The screen for a projector: the sentence, the view, a thin timeline, and the keys; or what a class votes on.
+//! The screen for a projector: the sentence, the view, one line for a rule, a hint or a notice, and the timeline or the keys;
+//! or what a class votes on.
 
 use glassraft_component::component;
 use icondata_lu::LuX;
@@ -19,8 +20,8 @@ use crate::ui::cluster::views::{DisplayKind, Views};
 use crate::ui::cluster::what_happens_if::AskElsewhere;
 use crate::ui::cluster::why::WhyButton;
 use crate::ui::learn::lessons::LessonQuestion;
-use crate::ui::shared::widgets::icon;
-use crate::ui::shared::widgets::{key_button, phrase_html, use_lost_focus};
+use crate::ui::shared::notice::NoticePlace;
+use crate::ui::shared::widgets::{Button, Weight, key_button, phrase_html, use_lost_focus};
 use crate::ui::teach::class::{Vote, is_voting};
 use crate::ui::teach::presenter_keys::KeyLine;
 use crate::ui::teach::slide::Slide;
@@ -55,6 +56,7 @@ pub(crate) fn Presenting() -> Html {
     let forecast = use_view(|view| view.throttled.forecast.clone());
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
+    let has_picture = !(is_voting_now || shows_slide || is_alone && scene.is_some());
     let content = vote.unwrap_or_else(|| {
         if shows_slide {
             return html! { <Slide /> };
@@ -70,32 +72,39 @@ pub(crate) fn Presenting() -> Html {
             <>
                 <Views kind={DisplayKind::Projected} {on_sentence}>
                     <Prompted />
-                    <RuleLine />
-                    <OtherEnding />
-                    <AskElsewhere />
-                    <WhyNothingMoves />
-                    if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
+                    // The style sheet shows only the first of these that has something to say.
+                    <div class="presenter-line">
+                        <NoticePlace />
+                        <WhyNothingMoves />
+                        if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
+                        <OtherEnding />
+                        <AskElsewhere />
+                        <RuleLine />
+                    </div>
                 </Views>
                 if let Some(scene) = scene { <LessonQuestion {scene} /> }
                 if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
                 <UndoButtons />
-                // The keys of a lesson take the place of its timeline, and have this button among them.
+                // The keys of a lesson have this button among them.
                 if keeps_rule_line { <WhyButton /> }
                 <ThinTimeline />
             </>
         }
     });
     html! {
-        <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"),
-            keeps_rule_line.then_some("keeps-rule-line"))}
-            ref={main}
-            data-part={part} data-pause={pause}>
-            <h1 class="unseen">{ texts::header::name() }</h1>
-            { content }
-            if !is_voting_now { <KeyLine /> }
-            <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
-                aria-label={texts::header::stop_presenting()} onclick={leave}>{ icon(LuX) }</button>
-        </main>
+        <>
+            if !has_picture { <NoticePlace /> }
+            <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"),
+                keeps_rule_line.then_some("keeps-rule-line"))}
+                ref={main}
+                data-part={part} data-pause={pause}>
+                <h1 class="unseen">{ texts::header::name() }</h1>
+                { content }
+                if !is_voting_now { <KeyLine /> }
+                <Button test_id="stop-presenting" class="leave" label={texts::header::stop_presenting()} icon={LuX} is_icon_only=true
+                    weight={Weight::Quiet} onclick={leave} />
+            </main>
+        </>
     }
 }
 

@@ -311,7 +311,7 @@ fn futures(
     begin_stepping(view);
     if matches!(wanted, FuturesCommand::Open(_) | FuturesCommand::Close) {
         browser::scroll_to_top();
-    } else if browser::is_single_column() {
+    } else if !browser::is_desk() {
         browser::scroll_to_named_once_drawn("futures");
     }
     session.futures(wanted)
@@ -336,7 +336,7 @@ fn quiz_waits(view: &View) -> bool {
 }
 
 fn set_drawer(drawer: Option<Tab>, view: &mut View) {
-    if drawer != view.drawer && browser::is_single_column() {
+    if drawer != view.drawer && !browser::is_desk() {
         match drawer {
             Some(Tab::Console) => browser::scroll_to_named_once_drawn("drawer"),
             Some(_) => browser::scroll_to_named_once_drawn("panel"),

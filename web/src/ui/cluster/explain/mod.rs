@@ -12,7 +12,7 @@ pub(crate) use node_observations::Noticed;
 
 use glassraft_component::component;
 use glassraft_explanation::narration::writes_need_keys;
-use glassraft_world::EventId;
+use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::session::{View, use_store, use_view};
@@ -36,6 +36,8 @@ pub(crate) fn Explain() -> Html {
     let welcome = use_view(|view| {
         words::story_lines::welcome(view.setup.system_kind(), view.cluster_size()).text()
     });
+    let has_copies =
+        use_view(|view| view.nodes() > 1 && view.setup.system_kind() != SystemKind::Maelstrom);
     let is_at_end = use_view(View::is_at_end_of_story);
     let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());
@@ -45,6 +47,7 @@ pub(crate) fn Explain() -> Html {
                 <StartHere is_primary=true />
                 <div class="panel-offers">
                     <div class="welcome" data-testid="welcome">
+                        if has_copies { <h2>{ texts::panel::welcome_title() }</h2> }
                         <p>{ if has_terms { terms_html(&welcome) } else { welcome.into() } }</p>
                         <p class="hint">{ texts::help::hint() }</p>
                     </div>

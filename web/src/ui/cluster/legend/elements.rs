@@ -76,7 +76,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::CommitNotice, ".on-wire.of-commit"),
     (
         Mark::VoteRequest,
-        ".on-wire.of-vote, .message:has(.vote), .arrow.vote",
+        ".on-wire.of-vote, .routine.of-vote, .message:has(.vote), .arrow.vote",
     ),
     (
         Mark::Refusal,

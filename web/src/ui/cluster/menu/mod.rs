@@ -26,7 +26,7 @@ use crate::model::MenuTarget;
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::ui::cluster::actions::open_form;
 use crate::ui::shared::form::Form;
-use crate::ui::shared::widgets::{icon, use_escape};
+use crate::ui::shared::widgets::{Button, Weight, icon, use_escape};
 use crate::{texts, words};
 
 use items::{MenuChoice, MenuItem, items};
@@ -47,9 +47,9 @@ pub(crate) struct MenuProps {
 /// The open menu, in its place. It closes after an action, so that the story can tell what follows.
 #[component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
-    let is_wide = browser::use_wide_window();
+    let is_desk = browser::use_desk();
     let contents = html! { <Contents selection={props.selection} on_change={&props.on_change} /> };
-    if is_wide && let Some(place) = document().get_element_by_id(PLACE_IN_PANEL) {
+    if is_desk && let Some(place) = document().get_element_by_id(PLACE_IN_PANEL) {
         return create_portal(contents, place);
     }
     let close = props.on_change.clone();
@@ -98,9 +98,8 @@ fn Contents(props: &MenuProps) -> Html {
         let onclick = current.map(|own| on_choice(&store, own.choice.clone(), &props.on_change));
         let id = format!("menu-{}", item.action.test_id());
         html! {
-            <button key={id.clone()} type="button" data-testid={id.clone()} aria-disabled={current.is_none().then_some("true")} {onclick}>
-                { words::menu::item(item.action) }
-            </button>
+            <Button key={id.clone()} test_id={id.clone()} label={words::menu::item(item.action)} is_idle={current.is_none()}
+                onclick={onclick.unwrap_or_default()} />
         }
     };
     let sections = Section::ALL.map(|section| {
@@ -120,9 +119,8 @@ fn Contents(props: &MenuProps) -> Html {
             ref={menu} {onkeydown}>
             <header>
                 <h2>{ title }</h2>
-                <button type="button" class="quiet" data-testid="close-menu" aria-label={texts::common::close()} onclick={on_close}>
-                    { icon(LuX) }
-                </button>
+                <Button test_id="close-menu" label={texts::common::close()} icon={LuX} is_icon_only=true weight={Weight::Quiet}
+                    onclick={on_close} />
             </header>
             { match target {
                 MenuTarget::Node(node) => html! { <State {node} /> },

@@ -21,10 +21,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::model::Speed;
-use crate::session::{SessionCommand, WaitStatus, use_branches, use_store, use_view};
+use crate::session::{SessionCommand, use_branches, use_store, use_view};
 use crate::texts::{self, branches, time_dialogs};
 use crate::ui::cluster::tools::branches::BranchList;
-use crate::ui::cluster::tools::console::Status;
 use crate::ui::cluster::tools::time_dialogs::{GoTo, RunUntil};
 use crate::ui::cluster::undo::UndoButtons;
 use crate::ui::cluster::why::WhyButton;
@@ -58,19 +57,10 @@ pub(crate) fn Playback() -> Html {
             .as_ref()
             .is_some_and(|scene| !scene.left)
     });
-    let is_wide = browser::use_wide_window();
+    let is_desk = browser::use_desk();
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
     let is_untouched =
         use_view(|view| view.playing && view.throttled.actions == view.throttled.prepared);
-    let has_status = use_view(|view| match view.throttled.wait_status {
-        WaitStatus::Until { .. } => true,
-        WaitStatus::Idle
-        | WaitStatus::Command {
-            advances_time: false,
-            ..
-        } => view.has_acted_in_pause(),
-        _ => !view.playing,
-    });
     html! {
         <section
             class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))}
@@ -82,9 +72,8 @@ pub(crate) fn Playback() -> Html {
                 <Timeline />
                 <Requests />
             </div>
-            if has_status && !is_open { <Status /> }
             <Place />
-            if is_wide && !has_lesson { <UndoButtons /> }
+            if is_desk && !has_lesson { <UndoButtons /> }
             <Pace />
             <WhyButton />
             <div class="drawer-toggle">
@@ -101,8 +90,8 @@ fn Pace() -> Html {
     let store = use_store();
     let (speed, chosen) = use_view(|view| (view.speed, view.step_kind));
     let sizes = KINDS.map(|kind| html! {
-        <button type="button" data-testid={format!("step-by-{kind:?}").to_lowercase()} aria-pressed={(kind == chosen).to_string()}
-            onclick={store.on_click(SessionCommand::SetStepKind(kind))}>{ words::playback::step_name(kind) }</button>
+        <Button test_id={format!("step-by-{kind:?}").to_lowercase()} label={words::playback::step_name(kind)} is_pressed={kind == chosen}
+            onclick={store.on_click(SessionCommand::SetStepKind(kind))} />
     });
     let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));
     let oninput = Callback::from(move |event: InputEvent| {
@@ -209,8 +198,6 @@ pub(crate) fn RoutineSwitch() -> Html {
     let shows_all = use_view(|view| view.shows_all);
     let onclick = use_store().on_click(SessionCommand::ToggleRoutineMessages);
     html! {
-        <button type="button" data-testid="show-messages" aria-pressed={shows_all.to_string()} {onclick}>
-            { texts::playback::routine() }
-        </button>
+        <Button test_id="show-messages" label={texts::playback::routine()} is_pressed={shows_all} {onclick} />
     }
 }

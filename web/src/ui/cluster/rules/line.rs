@@ -69,6 +69,14 @@ impl DecidingRule {
         })
     }
 
+    /// Whether the rule makes a leader send something, whatever message has prompted it.
+    pub(crate) fn is_about_sending(&self) -> bool {
+        matches!(
+            self.rule,
+            Rule::Send | Rule::ProbeAgain | Rule::SendSnapshot | Rule::Transfer
+        )
+    }
+
     pub(crate) fn text(&self) -> &'static str {
         if self.has_variables {
             self.rule.short_text()

@@ -5,7 +5,7 @@ use glassraft_explanation::story::Rank;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::browser::{is_single_column, set_style, shrink_to_fit, use_size};
+use crate::browser::{is_desk, set_style, shrink_to_fit, use_size};
 use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
@@ -16,16 +16,6 @@ use crate::words::{self, Phrase};
 
 use super::caption_delay::use_readable;
 use super::cluster::is_mesh;
-
-/// The number of characters in two lines on a phone, and on a small projector. Longer sentences
-/// have smaller letters, because none is cut.
-const TWO_LINES_ON_PHONE: usize = 64;
-
-const TWO_LINES: usize = 104;
-
-/// How many characters fit on two lines in a view that is wider than `WIDE_PX`, if the letters shrink a little.
-const TWO_WIDE_LINES: usize = 140;
-const WIDE_PX: f64 = 800.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct CaptionBarProps {
@@ -74,21 +64,12 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let fitted = line.clone();
     let size = use_size(&room);
     // Where the panel's introduction is out of sight, a short one takes the place of a visitor's first caption.
-    let is_introduced = use_view(is_first_screen) && size.width > 0.0 && is_single_column();
+    let is_introduced = use_view(is_first_screen) && size.width > 0.0 && !is_desk();
     let readable = use_readable(slowest.flatten().or(point).or(told));
     let sentence = is_introduced
         .then(|| texts::panel::welcome_briefly().into())
         .or(readable);
     let has_terms = view.explains_terms();
-    let is_wide = view.page == PageView::Full && size.width > WIDE_PX;
-    let most = if is_wide { TWO_WIDE_LINES } else { TWO_LINES };
-    let length = sentence
-        .as_ref()
-        .map_or(0, |sentence: &Phrase| texts::width(&sentence.text()));
-    let length = classes!(
-        (length > TWO_LINES_ON_PHONE).then_some("long"),
-        (length > most).then_some("very-long"),
-    );
     use_effect_with(
         (sentence.clone(), heading.clone(), size, props.switch_width),
         move |(.., switch)| {
@@ -106,7 +87,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             if let Some(title) = heading {
                 <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
-            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" {onclick}>
+            <p ref={line} class="sentence" data-testid="sentence" {onclick}>
                 <>{ for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }</>
                 if has_answer { <AnswerButtons /> }
             </p>

@@ -29,6 +29,8 @@ const MARKED_RADIUS_PX: f64 = 20.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct AtNode {
     pub(super) node: usize,
+    /// The node that the user's client talks to, which is another one once it has searched for the leader.
+    pub(super) server: usize,
     pub(super) user: Option<(ClientStatus, Option<ReadResult>)>,
     pub(super) workload: Option<ClientStatus>,
     /// The node from which the user's client has just moved here.
@@ -79,7 +81,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
             return Some(stale_label(
                 client.node,
                 read,
-                *props.centers.get(client.node)?,
+                *props.centers.get(client.server)?,
                 props,
             ));
         }
@@ -88,7 +90,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
         if matches!(status, ClientStatus::Connected | ClientStatus::Streams(_)) {
             return None;
         }
-        let Point { x, y } = *props.centers.get(client.node)?;
+        let Point { x, y } = *props.centers.get(client.server)?;
         let transform = format!(
             "translate({x:.1} {y:.1}) scale({:.2})",
             props.radius / MARKED_RADIUS_PX
@@ -156,8 +158,14 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
         .or(of_user)
         .or_else(|| last_answer(view, node))
         .filter(|(status, _)| !is_busy || is_news(status));
+    let server = if user.is_some() {
+        view.frame.server_of_client(node)
+    } else {
+        node
+    };
     let client = AtNode {
         node: node.index(),
+        server: server.index(),
         came_from: view.frame.moved_to(node).map(|(_, from)| from.index()),
         is_asked_about: view.why.client() == Some(node),
         user,

@@ -27,7 +27,7 @@ pub(super) const LEAST_PROJECTED_PX: f64 = 16.0;
 /// The picture on a projector of 1280 × 720. A larger projector shows the same picture with larger letters.
 const PROJECTED_PICTURE: Size = Size {
     width: 1280.0,
-    height: 500.0,
+    height: 526.0,
 };
 
 /// The smallest letters that can be read, in any view. A picture that would need smaller ones has to draw less.

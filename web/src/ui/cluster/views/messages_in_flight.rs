@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_base::Role;
+use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 
@@ -34,6 +34,8 @@ pub(super) struct MovingMessage {
     pub(super) lost: Option<LossReason>,
     /// Whether the message has reached a paused node, and waits for it to resume.
     pub(super) is_waiting: bool,
+    /// Whether the message no longer matters, and is not what the shown step has sent either.
+    pub(super) is_moot: bool,
 }
 
 impl MovingMessage {
@@ -47,13 +49,18 @@ impl MovingMessage {
             flag: None,
             lost: None,
             is_waiting: false,
+            is_moot: false,
         }
     }
 
     /// Whether the message is drawn even if not all are.
     pub(super) fn is_notable(&self) -> bool {
-        let is_tampered_with = self.flag.is_some_and(|flag| flag != MessageFlag::Doomed);
-        self.news.is_some() || is_tampered_with
+        self.news.is_some() || self.is_tampered_with()
+    }
+
+    /// Whether the user has held, delayed or copied the message.
+    pub(super) fn is_tampered_with(&self) -> bool {
+        self.flag.is_some_and(|flag| flag != MessageFlag::Doomed)
     }
 
     /// How far the message has come, from 0 to 1.
@@ -101,6 +108,7 @@ pub(super) fn moving(
             flag: MessageFlag::of(&view.frame, flight),
             lost: None,
             is_waiting: waits(view, flight),
+            is_moot: is_moot(view, flight),
         })
         .filter(|message| {
             if message.is_waiting {
@@ -132,6 +140,7 @@ pub(super) fn moving(
         flag: None,
         lost: Some(loss.reason),
         is_waiting: false,
+        is_moot: false,
     });
     flights.chain(lost).take(MAX_DRAWN).collect()
 }
@@ -167,10 +176,35 @@ fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
 /// Whether a message changes nothing only because it comes too late: it belongs to an election that is over, or its receiver has
 /// crashed. It travels on, because a class would otherwise think that it had been taken back.
 fn is_in_vain(view: &View, packet: &Packet) -> bool {
-    let is_of_election = packet.kind.is_vote() || packet.kind == MessageKind::VoteRequest;
-    let receiver = view.frame.node(packet.to);
-    let is_down = receiver.is_none_or(|node| node.role().is_none());
-    is_of_election || is_down && !view.setup.system_kind().is_heartbeat(packet)
+    is_of_election(packet)
+        || is_down(view, packet.to) && !view.setup.system_kind().is_heartbeat(packet)
+}
+
+fn is_of_election(packet: &Packet) -> bool {
+    packet.kind.is_vote() || packet.kind == MessageKind::VoteRequest
+}
+
+fn is_down(view: &View, node: NodeId) -> bool {
+    view.frame.node(node).is_none_or(|own| own.role().is_none())
+}
+
+/// Whether a message's receiver has crashed, its election is over or the vote that it asks for is taken, unless the caption is about
+/// sending it.
+fn is_moot(view: &View, flight: &InFlightMessage) -> bool {
+    let packet = &flight.packet;
+    let is_too_late = is_of_election(packet) && view.frame.news(packet).is_none();
+    // A node with a changed rule may vote twice.
+    let is_taken = (packet.kind, packet.label) == (MessageKind::VoteRequest, 0)
+        && view.frame.changed_rules().is_empty()
+        && view.frame.node(packet.to).is_some_and(|voter| {
+            voter.term == u64::from(packet.term)
+                && voter.vote.is_some_and(|vote| vote != packet.from)
+        });
+    let is_just_sent = || {
+        view.stop()
+            .is_some_and(|stop| stop.events.contains(&flight.sent.0))
+    };
+    (is_too_late || is_taken || is_down(view, packet.to)) && !is_just_sent()
 }
 
 /// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.

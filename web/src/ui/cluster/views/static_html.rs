@@ -22,7 +22,7 @@ pub(crate) struct Screen {
 /// The views of a page on a laptop, of a projector of 1280 × 720, and of a phone of 390 × 844.
 pub(crate) const SCREENS: [Screen; 3] = [
     screen("page", DisplayKind::Page, 1036.0, 536.0),
-    screen("projector", DisplayKind::Projected, 1280.0, 508.0),
+    screen("projector", DisplayKind::Projected, 1280.0, 528.0),
     screen("phone", DisplayKind::Page, 390.0, 444.0),
 ];
 

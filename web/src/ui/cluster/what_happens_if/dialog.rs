@@ -11,7 +11,7 @@ use crate::texts::{timing, what_happens_if};
 use crate::ui::cluster::futures::name_and_key;
 use crate::ui::cluster::views::is_mesh;
 use crate::ui::shared::form::Form;
-use crate::ui::shared::widgets::Dialog;
+use crate::ui::shared::widgets::{Button, Dialog};
 use crate::{browser, words};
 
 /// A heading, and questions with their keys.
@@ -131,10 +131,11 @@ fn Sizes() -> Html {
     let is_offered = use_view(|view| {
         view.page == PageView::Presenting && view.setup.system_kind() != SystemKind::Maelstrom
     });
-    let sizes = (1..=MAX_OFFERED_NODES).map(|nodes| html! {
-        <button type="button" data-testid={format!("size-{nodes}")} onclick={store.on_click(SessionCommand::StartFreshWith(nodes))}>
-            { nodes }
-        </button>
+    let sizes = (1..=MAX_OFFERED_NODES).map(|nodes| {
+        html! {
+            <Button test_id={format!("size-{nodes}")} label={nodes.to_string()}
+                onclick={store.on_click(SessionCommand::StartFreshWith(nodes))} />
+        }
     });
     html! {
         if is_offered && !browser::is_served_live() {
@@ -152,8 +153,10 @@ pub(crate) fn QuestionsDialog() -> Html {
         <Dialog {open} on_close={on_close.clone()} title={what_happens_if::title()} test_id="what-if" manual={ManualPage::Questions}>
             <KeyedQuestions />
             <Sizes />
-            <h3>{ timing::title() }</h3>
-            <Form subject={FormSubject::Timing} on_done={on_close} />
+            <details class="timing-form">
+                <summary data-testid="timing-form">{ timing::title() }</summary>
+                <Form subject={FormSubject::Timing} on_done={on_close} />
+            </details>
         </Dialog>
     }
 }

@@ -5,6 +5,7 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
+use crate::ui::shared::widgets::Button;
 use crate::{browser, texts};
 
 const COMPARED: [SystemKind; 4] = [
@@ -35,8 +36,8 @@ pub(crate) fn AskElsewhere() -> Html {
     }
     let button = |system: SystemKind| {
         html! {
-            <button type="button" data-testid={format!("ask-{}", system.id())}
-                onclick={store.on_click(SessionCommand::AskOf(system, question))}>{ system.name() }</button>
+            <Button test_id={format!("ask-{}", system.id())} label={system.name()}
+                onclick={store.on_click(SessionCommand::AskOf(system, question))} />
         }
     };
     html! {

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, WhyCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::Button;
 
 /// The answer that is open.
 #[hook]
@@ -32,12 +32,10 @@ pub(crate) fn AnswerButtons() -> Html {
     html! {
         <span class="answer-buttons">
             if let Some(event) = cause {
-                <button type="button" data-testid="to-cause" onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))}>
-                    { texts::why::to_cause() }
-                </button>
+                <Button test_id="to-cause" label={texts::why::to_cause()} onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))} />
             }
-            <button type="button" class="close-answer" data-testid="close-answer" title={texts::why::close()}
-                aria-label={texts::why::close()} onclick={store.on_click(WhyCommand::Close)}>{ icon(LuX) }</button>
+            <Button test_id="close-answer" class="close-answer" label={texts::why::close()} icon={LuX} is_icon_only=true
+                onclick={store.on_click(WhyCommand::Close)} />
         </span>
     }
 }

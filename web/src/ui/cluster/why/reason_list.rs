@@ -6,6 +6,7 @@ use glassraft_reasons::{Answer, Mark};
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
+use crate::ui::shared::widgets::Button;
 use crate::{texts, words};
 
 use super::answer::{has_reason, use_answer};
@@ -53,8 +54,8 @@ fn row(store: &Store, answer: &Answer, node: NodeId, only_repairs: bool) -> Opti
             <b>{ node.to_string() }</b>
             if !only_repairs { { label } }
             if let Some(repair) = repair {
-                <button type="button" data-testid={format!("repair-{}", node.number())}
-                    onclick={store.on_click(SessionCommand::Act(repair.actions.clone()))}>{ texts::told(&repair.label()) }</button>
+                <Button test_id={format!("repair-{}", node.number())} label={texts::told(&repair.label())}
+                    onclick={store.on_click(SessionCommand::Act(repair.actions.clone()))} />
             }
         </li>
     })

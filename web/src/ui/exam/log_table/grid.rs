@@ -112,7 +112,7 @@ pub(super) fn Grid(props: &GridProps) -> Html {
     let store = use_store();
     let room = use_node_ref();
     let figure = &props.figure;
-    let measures = Measures::of(figure, use_size(&room), browser::is_single_column());
+    let measures = Measures::of(figure, use_size(&room), !browser::is_desk());
     use_effect_with((measures, room.clone()), |(measures, room)| {
         let set = |name, length| browser::set_style(room, name, &format!("{}px", px(length)));
         set("--cell-width", measures.width);

@@ -51,7 +51,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     };
     // In a single column, the page is far above the button that has chosen the change.
     use_effect_with(mistake, |_| {
-        if browser::is_single_column() {
+        if !browser::is_desk() {
             browser::focus_named("change-title");
         } else {
             browser::scroll_to_named_once_drawn("changed-rule");

@@ -3,14 +3,10 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::browser;
-use crate::ui::shared::widgets::{fits_height, set_fit, shrink_until, use_fit};
+use crate::ui::shared::widgets::{fits_height, shrink_until, use_fit};
 
-/// The factors for the letters in a panel of the usual height, best first.
-const USUAL: [&str; 4] = ["1", "0.96", "0.92", "0.88"];
-
-/// The factors that are tried next, in a panel that takes more of a phone's screen from the picture.
-const TALL: [&str; 3] = ["0.92", "0.88", "0.84"];
+/// The factors for the letters, best first.
+const FACTORS: [&str; 5] = ["1", "0.96", "0.92", "0.88", "0.84"];
 
 /// Fits a lesson's text to its panel. The returned reference is for the panel's body.
 #[hook]
@@ -21,24 +17,17 @@ pub(crate) fn use_fitted_text() -> NodeRef {
 /// Chooses the largest letters with which everything is in sight. If there are none, the explanation scrolls, and only
 /// the question and the sentence to remember have to fit.
 fn fit(body: &HtmlElement) {
-    // A beginner's text scrolls beneath the picture, which it never takes room from.
-    if browser::is_text_beneath_picture() && body.matches(".for-beginners > *") == Ok(true) {
-        return set_fit(body, USUAL[0]);
-    }
-    let attempt = |is_tall: bool, factors: &[&str], fits: fn(&HtmlElement) -> bool| {
-        let _never_fails = body.toggle_attribute_with_force("data-tall", is_tall);
-        shrink_until(body, factors, fits)
-    };
     // Each attempt makes the browser lay the panel out, so the two most common outcomes are settled first.
-    let [best, smaller @ ..] = USUAL;
-    let [.., smallest] = TALL;
-    if attempt(false, &[best], shows_all) {
+    let [best, smaller @ ..] = FACTORS;
+    let [.., smallest] = FACTORS;
+    if shrink_until(body, &[best], shows_all) {
         return;
     }
-    let _stays_set = if attempt(true, &[smallest], shows_all) {
-        attempt(false, &smaller, shows_all) || attempt(true, &TALL, shows_all)
+    let _stays_set = if shrink_until(body, &[smallest], shows_all) {
+        shrink_until(body, &smaller, shows_all)
     } else {
-        attempt(false, &USUAL, fits_height) || attempt(true, &TALL, fits_height)
+        // The more of a text is in sight, the less of it has to be scrolled.
+        shrink_until(body, &FACTORS[3..], fits_height)
     };
 }
 

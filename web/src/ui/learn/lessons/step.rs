@@ -106,7 +106,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let panel = use_lost_focus();
     let body = use_fitted_text();
     let rules = use_rules_on_request();
-    // On a phone, the whole body of a beginner's step scrolls, and each pause begins at its top.
+    // In a very low window, the whole body of a step scrolls, and each pause begins at its top.
     use_effect_with((body.clone(), scene.current, answered), |(scrolled, ..)| {
         scrolled
             .cast::<Element>()
@@ -258,7 +258,7 @@ fn buttons(
     let needs_guess = scene.needs_guess();
     let (label, onclick) = match sum_up {
         Some(sum_up) => (texts::scenes::finish_chapter().to_owned(), sum_up),
-        // On a phone, the answers may be out of sight.
+        // In a very low window, the answers may be out of sight.
         None if needs_guess => (
             texts::scenes::choose_answer().to_owned(),
             Callback::from(|_| browser::scroll_to_named_once_drawn("lesson-answers")),
@@ -266,7 +266,7 @@ fn buttons(
         None => (label, store.on_click(command)),
     };
     let is_at_start = scene.current == 0 && !scene.left;
-    // A beginner's first screen has no button that cannot be used yet, except on a phone, where one leads to the answers.
+    // A beginner's first screen has no button that cannot be used yet.
     let is_bare = is_at_start && scene.is_plain();
     let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
     html! {
@@ -279,9 +279,7 @@ fn buttons(
                 <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}
                     onclick={store.on_click(SessionCommand::NextPause)} />
             }
-            if needs_guess && is_bare {
-                <button type="button" class="primary to-answers" data-testid="to-answers" aria-disabled="true" {onclick}>{ label }</button>
-            } else {
+            if !(needs_guess && is_bare) {
                 <button type="button" class="primary" data-testid="scene-next" data-repeats="true" aria-disabled={needs_guess.to_string()}
                     {onclick}>
                     { label }

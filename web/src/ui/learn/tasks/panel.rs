@@ -62,6 +62,12 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
         Some(solved) => texts::tasks::solved(solved.actions).text(),
         None => prepared.title.to_string(),
     };
+    // On a phone, the news would otherwise arrive below the edge of the window.
+    use_effect_with(task.solved.is_some(), |is_solved| {
+        if *is_solved {
+            browser::scroll_to_named_once_drawn("task-heading");
+        }
+    });
     // In a small window the buttons move when the console loses the focus, so it keeps it until the click is complete.
     let stay_in_console = |event: MouseEvent| {
         if is_while_typing(&event) {
@@ -81,7 +87,7 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                 <span>{ phrase!(texts::tasks::Holding, goals = task.goals.len(), count = holding).text() }</span>
             </header>
             <div class="task-body scroller" tabindex="0">
-                <h2 aria-live="polite">{ heading }</h2>
+                <h2 aria-live="polite" data-testid="task-heading">{ heading }</h2>
                 <div class="order">if task.solved.is_none() { { paragraphs(&prepared.intro) } }</div>
                 { goals(&store, task) }
                 if task.variant.is_some() && work.is_none() { <p class="task-hint">{ texts::assignment::foreign() }</p> }

@@ -34,39 +34,58 @@ impl Weight {
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
     /// The name for tests.
-    pub(crate) test_id: &'static str,
+    pub(crate) test_id: AttrValue,
     /// An explanation in a tooltip.
     #[prop_or_default]
-    pub(crate) title: Option<&'static str>,
+    pub(crate) title: Option<AttrValue>,
     #[prop_or_default]
     pub(crate) weight: Weight,
+    /// The class by which the surrounding component places the button.
+    #[prop_or_default]
+    pub(crate) class: Classes,
     #[prop_or_default]
     pub(crate) icon: Option<Icon>,
+    /// Whether only the icon is drawn. Screen readers and a tooltip then have the label.
+    #[prop_or_default]
+    pub(crate) is_icon_only: bool,
     /// Whether it is meant to be pressed in quick succession, so that both halves of a double click count.
     #[prop_or_default]
     pub(crate) repeats: bool,
+    #[prop_or_default]
+    pub(crate) is_disabled: bool,
     /// Whether it would do nothing now. Unlike a disabled button, it keeps the focus.
     #[prop_or_default]
     pub(crate) is_idle: bool,
     /// Whether the part of the page that it opens is open.
     #[prop_or_default]
     pub(crate) is_expanded: Option<bool>,
-    pub(crate) label: &'static str,
+    /// Whether the choice that it stands for is in force.
+    #[prop_or_default]
+    pub(crate) is_pressed: Option<bool>,
+    pub(crate) label: AttrValue,
     pub(crate) onclick: Callback<MouseEvent>,
 }
 
 #[component]
 pub(crate) fn Button(props: &ButtonProps) -> Html {
+    let hidden_label = props.is_icon_only.then(|| props.label.clone());
+    let state = |known: Option<bool>| known.map(|holds| holds.to_string());
+    let content = match props.icon {
+        Some(own) if props.is_icon_only => icon(own),
+        Some(own) => icon_and_label(own, &props.label),
+        None => props.label.clone().into(),
+    };
     html! {
-        <button type="button" class={classes!(props.weight.class(), props.icon.map(|_| "with-icon"))} data-testid={props.test_id}
-            title={props.title} data-repeats={props.repeats.then_some("true")} aria-disabled={props.is_idle.then_some("true")}
-            aria-expanded={props.is_expanded.map(|is_open| is_open.to_string())} onclick={props.onclick.clone()}>
-            if let Some(own) = props.icon { { icon_and_label(own, props.label) } } else { { props.label } }
+        <button type="button" class={classes!(props.weight.class(), props.icon.map(|_| "with-icon"), props.class.clone())}
+            data-testid={&props.test_id} title={props.title.clone().or(hidden_label.clone())} aria-label={hidden_label}
+            data-repeats={props.repeats.then_some("true")} disabled={props.is_disabled} aria-disabled={props.is_idle.then_some("true")}
+            aria-expanded={state(props.is_expanded)} aria-pressed={state(props.is_pressed)} onclick={props.onclick.clone()}>
+            { content }
         </button>
     }
 }
 
 /// The content of a button with the class `with-icon`. Where room is short, a style sheet leaves the label to screen readers.
-pub(crate) fn icon_and_label(own: Icon, label: &'static str) -> Html {
+pub(crate) fn icon_and_label(own: Icon, label: &str) -> Html {
     html! { <>{ icon(own) }<span class="button-label">{ label }</span></> }
 }

@@ -21,7 +21,7 @@ use crate::words::{self, clipped};
 use crate::{browser, texts};
 
 use prompt::Prompt;
-pub(crate) use status::{Status, WhyNothingMoves};
+pub(crate) use status::{Status, WhyNothingMoves, has_status_outside_console};
 
 /// The maximum length of an output line.
 const MAX_LINE_CHARS: usize = 2_000;

@@ -17,6 +17,22 @@ use super::prompt::INPUT;
 /// The maximum length of the command that is shown.
 const MAX_LINE_CHARS: usize = 48;
 
+/// Whether the panel shows the [`Status`], because there is something to say and the console is closed.
+pub(crate) fn has_status_outside_console(view: &View) -> bool {
+    // Elsewhere the bar's dark button says how a paused run goes on.
+    let is_guided = view.throttled.lesson.is_some() || view.throttled.task.is_some();
+    let has_status = match view.throttled.wait_status {
+        WaitStatus::Until { .. } => true,
+        WaitStatus::Idle
+        | WaitStatus::Command {
+            advances_time: false,
+            ..
+        } => is_guided && view.has_acted_in_pause(),
+        _ => !view.playing,
+    };
+    has_status && view.drawer.is_none()
+}
+
 /// The condition or command that the run waits for, with buttons. If there is none, how to use
 /// the console.
 #[component]

@@ -6,8 +6,11 @@ use yew::prelude::*;
 use crate::texts;
 use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::data::{Freshness, ShownValue, Source};
+use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::text_width::{bold_em, halves};
 use crate::ui::shared::widgets::px;
+
+use super::log::sliding_copy;
 
 /// The space before a value and after its mark.
 const PADDING_PX: f64 = 6.0;
@@ -153,11 +156,8 @@ fn origin(props: &ValueProps, source: Source, mark: Option<(f64, f64)>, has_arri
                     { format!("#{}", source.index) }
                 </text>
             }
-            // The style sheet moves a copy of the entry down by one unit, which is scaled to the distance from the log.
             if has_arrived && let Some(distance) = props.below_entry {
-                <g transform={format!("scale(1 {distance:.1})")}>
-                    <rect class="box arriving" width={px(width)} height={format!("{:.3}", height.min(props.font * 1.4) / distance)} />
-                </g>
+                { sliding_copy(Area { x: 0.0, y: 0.0, width, height: height.min(props.font * 1.4) }, distance) }
             }
         </g>
     }

@@ -101,10 +101,10 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     } else {
         disk_note(layout, content, node, column.width)
     };
-    let log = log(props, node, column.width, shared);
+    let log = log(props, node, column.width, row.log - row.card, shared);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"),
-                (!node.is_known).then_some("unknown"))}
+                (!node.is_known).then_some("unknown"), node.has_all_committed.then_some("in-step"))}
             data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
             <rect class="column-body" y={px(row.card)} width={px(column.width)} height={px(card_height(layout, row))}
@@ -142,7 +142,13 @@ pub(super) fn selection_frame(layout: &Layout, node: NodeId) -> Option<Html> {
 }
 
 /// Draws a node's entries, and marks the last applied one if that lags behind.
-fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
+fn log(
+    props: &ColumnsProps,
+    node: &NodeContent,
+    column: f64,
+    below_wires: f64,
+    shared: &Shared,
+) -> Html {
     let width = column - 2.0 * inset(column);
     let longest = shared.longest;
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
@@ -154,7 +160,7 @@ fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
             <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
-                {is_asked_about} {is_subject} least={props.layout.measures.least} on_entry={&props.on_entry} />
+                {is_asked_about} {is_subject} {below_wires} least={props.layout.measures.least} on_entry={&props.on_entry} />
         }
     });
     html! {

@@ -8,6 +8,7 @@ use crate::session::use_store;
 use crate::texts::views::first_entry;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::term_class;
+use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::px;
 use crate::words;
@@ -60,7 +61,22 @@ pub(super) struct LogCellProps {
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
     pub(super) longest: f64,
     pub(super) names_term: bool,
+    /// How far the log begins below the wires.
+    pub(super) below_wires: f64,
     pub(super) on_entry: Callback<EntryId>,
+}
+
+/// Whether an uncommitted entry has filled a row that was in sight and empty.
+#[hook]
+fn use_has_arrived(index: u64, cell: Option<&Cell>) -> bool {
+    let was_empty = use_mut_ref(|| None::<u64>);
+    let mut empty_row = was_empty.borrow_mut();
+    match cell {
+        None => *empty_row = Some(index),
+        Some(own) if own.committed => *empty_row = None,
+        Some(_) => {}
+    }
+    cell.is_some() && *empty_row == Some(index)
 }
 
 #[component]
@@ -70,6 +86,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let system = use_store().view().setup.system_kind();
     let first = *row.indexes.start();
     let index = *row.indexes.end();
+    let has_arrived = use_has_arrived(index, props.cell.as_ref());
     let (y, height) = row.boxes();
     let radius = height.min(30.0) / 5.0;
     let part = |class: &'static str, x: f64| {
@@ -126,6 +143,17 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if props.is_pointed { { frame("pointed-at") } }
             if props.is_compared { { frame("compared") } }
             if props.is_asked_about { { frame("asked-about") } }
+            if has_arrived { { sliding_copy(Area { x: 0.0, y, width, height }, props.below_wires + y) } }
+        </g>
+    }
+}
+
+/// A copy of an entry, which slides into an area from this far above it. The style sheet moves it by one unit, which is scaled to that
+/// distance.
+pub(super) fn sliding_copy(area: Area, distance: f64) -> Html {
+    html! {
+        <g transform={format!("translate({:.1} {:.1}) scale(1 {distance:.1})", area.x, area.y)}>
+            <rect class="arriving" width={px(area.width)} height={format!("{:.3}", area.height / distance)} />
         </g>
     }
 }

@@ -1,4 +1,4 @@
-//! A label of two lines that points at a node, and says what the user can do there.
+//! A label that points at a node, and says what the user can do there.
 
 use yew::prelude::*;
 
@@ -14,6 +14,9 @@ const FONTS_PX: (f64, f64) = (12.0, 16.0);
 /// The height of the label, and the length of the tip with which it points at the node.
 const HEIGHT_EM: f64 = 2.8;
 const TIP_PX: f64 = 8.0;
+
+/// The height of a label that has only one line.
+const LOW_HEIGHT_EM: f64 = 1.5;
 
 /// Where a hint may stand. It prefers the place below the node.
 #[derive(Clone, Copy, PartialEq)]
@@ -38,18 +41,51 @@ pub(super) fn node_hint(
         None
     };
     if place.is_none() && free.above {
-        place = above(layout, node, width_em);
+        place = above(layout, node, width_em, HEIGHT_EM);
     }
-    let (area, tip) = place?;
+    if let Some((area, tip)) = place {
+        let Point { x, y } = area.middle();
+        return Some(label(
+            area,
+            tip,
+            area.height / HEIGHT_EM,
+            html! {
+                <>
+                    <text class="what" x={px(x)} y={px(y)} dy="-0.22em">{ lines[0] }</text>{ " " }
+                    <text x={px(x)} y={px(y)} dy="0.95em">{ lines[1] }</text>
+                </>
+            },
+        ));
+    }
+    if !free.above {
+        return None;
+    }
+    // Two lines would cover the node.
+    let (area, tip) = above(
+        layout,
+        node,
+        bold_em(lines[0]) + bold_em(lines[1]) + 1.0,
+        LOW_HEIGHT_EM,
+    )?;
     let Point { x, y } = area.middle();
-    Some(html! {
-        <g class="node-hint" font-size={px(area.height / HEIGHT_EM)}>
+    Some(label(
+        area,
+        tip,
+        FONTS_PX.0,
+        html! {
+            <text x={px(x)} y={px(y)} dy="0.36em"><tspan class="what">{ lines[0] }</tspan>{ " " }{ lines[1] }</text>
+        },
+    ))
+}
+
+fn label(area: Area, tip: Point, font: f64, words: Html) -> Html {
+    html! {
+        <g class="node-hint" font-size={px(font)}>
             <path d="M0-1 1 0 0 1-1 0z" transform={format!("translate({:.1} {:.1}) scale({TIP_PX})", tip.x, tip.y)} />
             <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="9" />
-            <text class="what" x={px(x)} y={px(y)} dy="-0.22em">{ lines[0] }</text>{ " " }
-            <text x={px(x)} y={px(y)} dy="0.95em">{ lines[1] }</text>
+            { words }
         </g>
-    })
+    }
 }
 
 /// The place of the label, and the point of its edge that has the tip.
@@ -63,10 +99,14 @@ fn below(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
     (font >= FONTS_PX.0).then(|| (Area::around(middle, room.width, HEIGHT_EM * font), tip))
 }
 
-fn above(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
+fn above(layout: &Layout, node: usize, width_em: f64, height_em: f64) -> Option<(Area, Point)> {
     let width = width_em * FONTS_PX.0;
-    let height = HEIGHT_EM * FONTS_PX.0;
-    let bottom = (layout.row_of(node)?.card - TIP_PX).max(height);
+    let height = height_em * FONTS_PX.0;
+    let card = layout.row_of(node)?.card;
+    let bottom = (card - TIP_PX).max(height);
+    if bottom > card {
+        return None;
+    }
     let tip = Point::new(layout.center(node)?.x, bottom);
     // Near an edge, the label leans towards it, because most of the node's wires run the other way.
     let off_centre = 4.0 * tip.x / layout.size.width - 2.0;

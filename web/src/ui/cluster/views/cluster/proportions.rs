@@ -46,7 +46,8 @@ pub(super) const USUAL: Proportions = Proportions {
 
 /// The proportions for views that are too low for [`USUAL`], the highest first. The first fills a projector of 1280 × 720.
 #[rustfmt::skip] // One choice a line reads as the table that it is.
-const LOWER: [Proportions; 10] = [
+const LOWER: [Proportions; 11] = [
+    Proportions { lanes: 4, radius: 1.6, meter: 3.3, log_rows: 6, log_pitch: 1.72, catalog_rows: 3, catalog_pitch: 1.72, zoom: 1.0 },
     Proportions { lanes: 4, radius: 1.6, meter: 3.3, log_rows: 6, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.63, zoom: 1.0 },
     Proportions { lanes: 4, radius: 1.6, meter: 3.2, log_rows: 4, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.55, zoom: 1.0 },
     Proportions { lanes: 4, radius: 1.3, meter: 3.2, log_rows: 4, log_pitch: 1.45, catalog_rows: 3, catalog_pitch: 1.45, zoom: 1.0 },

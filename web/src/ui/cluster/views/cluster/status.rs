@@ -23,6 +23,8 @@ pub(super) enum Status {
     },
     VotedForItself,
     VotedFor(NodeId),
+    /// The node has voted for this candidate, and may not say so until the vote is on its disk.
+    StoresVote(NodeId),
     /// The node has refused this candidate, because its own log is more up-to-date.
     Refused(NodeId),
     FullDisk,
@@ -70,6 +72,9 @@ impl Status {
         }
         // A vote binds its node for the whole term, whatever becomes of the node or of the candidate.
         match node.vote {
+            Some(candidate) if is_running && view.frame.is_storing_vote(node.node) => {
+                Some(Self::StoresVote(candidate))
+            }
             // A candidate's election timer is not drawn as a ring, so only its label can tell when it will try again.
             Some(candidate) if candidate == node.node && is_candidate => {
                 waits.or(Some(Self::VotedForItself))
@@ -125,6 +130,14 @@ impl Status {
                 status::voted_for(candidate),
                 format!("✓ {candidate}").into(),
             ),
+            Self::StoresVote(candidate) if candidate == node => (
+                status::stores_own_vote().into(),
+                status::stores_vote_short().into(),
+            ),
+            Self::StoresVote(candidate) => (
+                status::stores_vote(candidate),
+                status::stores_vote_short().into(),
+            ),
             Self::Refused(candidate) => {
                 (status::refused(candidate), format!("✕ {candidate}").into())
             }
@@ -140,7 +153,11 @@ impl Status {
     pub(super) fn is_about_election(self) -> bool {
         matches!(
             self,
-            Self::Waits { .. } | Self::VotedForItself | Self::VotedFor(_) | Self::Refused(_)
+            Self::Waits { .. }
+                | Self::VotedForItself
+                | Self::VotedFor(_)
+                | Self::StoresVote(_)
+                | Self::Refused(_)
         )
     }
 
@@ -149,6 +166,7 @@ impl Status {
             Self::Waits { is_first: true, .. } => "time-left first",
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
+            Self::StoresVote(_) => "voted storing",
             Self::Refused(_) => "trouble refused",
             Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }

@@ -334,9 +334,9 @@ pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
 /// fold has its number beside it.
 fn marks(layout: &Layout, node: &NodeFrame) -> Html {
     let cell = layout.heights.cell();
-    let y = cell * 0.58;
-    let size = cell * 0.27;
-    let font = (size * 1.25).max(layout.heights.least);
+    let y = cell * 0.53;
+    let size = (cell * 0.34).min(layout.log_font * 0.6);
+    let font = (cell * 0.34).max(layout.heights.least);
     let middle = |index: u64| {
         layout
             .column_of(index)

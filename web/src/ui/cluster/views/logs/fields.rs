@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Configuration, Role};
 use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::SystemKind;
+use glassraft_world::{PeerProgress, SystemKind};
 
 use crate::model::{DisplayState, members_label};
 use crate::texts::{self, Voice};
@@ -33,6 +33,9 @@ pub(super) enum Field {
     Configuration,
     CurrentTerm,
     VotedFor,
+    /// What the selected leader believes of each node's log, by [`NodeId::index`](glassraft_base::NodeId::index).
+    NextIndex(Rc<[Option<PeerProgress>]>),
+    MatchIndex(Rc<[Option<PeerProgress>]>),
     CommitIndex,
     LastApplied,
     Catalog(Rc<[u8]>, KeyValues),
@@ -68,6 +71,8 @@ impl Field {
             Self::Configuration => "configuration",
             Self::CurrentTerm => "currentTerm",
             Self::VotedFor => "votedFor",
+            Self::NextIndex(_) => "nextIndex",
+            Self::MatchIndex(_) => "matchIndex",
             Self::CommitIndex => "commitIndex",
             Self::LastApplied => "lastApplied",
             Self::Catalog(..) => "catalog",
@@ -82,6 +87,8 @@ impl Field {
             Self::Membership(_) | Self::Configuration => ("", texts::logs_view::configuration()),
             Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
             Self::VotedFor if !heights.has_tall_header => ("", "vote"),
+            Self::NextIndex(_) if !heights.has_tall_header => ("", "next"),
+            Self::MatchIndex(_) if !heights.has_tall_header => ("", "match"),
             Self::CommitIndex if !heights.has_tall_header => ("", "commit"),
             Self::LastApplied if !heights.has_tall_header => ("", "applied"),
             _ => {
@@ -102,6 +109,10 @@ impl Field {
             Self::VotedFor => node
                 .vote
                 .map_or(NOTHING.to_owned(), |vote| vote.to_string()),
+            Self::NextIndex(peers) => peers[node.node.index()]
+                .map_or(NOTHING.to_owned(), |peer| peer.next_index().to_string()),
+            Self::MatchIndex(peers) => peers[node.node.index()]
+                .map_or(NOTHING.to_owned(), |peer| peer.match_index().to_string()),
             Self::CommitIndex => node.commit.to_string(),
             Self::LastApplied if node.role().is_none() => NOTHING.to_owned(),
             Self::LastApplied => node.applied_index().to_string(),
@@ -130,6 +141,10 @@ impl Field {
             Self::Role(_, usual_em) => widest.max(usual_em * self.font(heights)),
             Self::Selector => font * 1.5,
             Self::HiddenKeys => small * 2.2,
+            // Each number follows the mark that shows it in the log.
+            Self::NextIndex(_) | Self::MatchIndex(_) => {
+                (widest + self.font(heights)).max(heading) + small * 0.6
+            }
             // The field has room for a usual value from the start, so that the log does not move with each write.
             Self::Catalog(..) => (widest * 1.13 + font).max(small * 5.4),
             _ => widest.max(heading) + small * 0.6,

@@ -10,13 +10,14 @@ use glassraft_lessons::visible_data::{
 };
 use glassraft_run::{Frame, NodeFrame, RaftStep};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{RaftMessage, SystemKind};
+use glassraft_world::{Packet, RaftMessage, SystemKind};
 
 use crate::browser::Size;
 use crate::model::PageView;
 use crate::session::View;
 use crate::texts::Voice;
 use crate::ui::cluster::entry_texts::{SHORT_KEY_CHARS, key_lengths};
+use crate::ui::cluster::rules::DecidingRule;
 use crate::words::KnownKeys;
 use crate::words::rule_changes::about;
 use crate::words::systems::first_key;
@@ -34,10 +35,10 @@ use super::labels::{MAX_VALUE_CHARS, label_em};
 use super::lane::Lane;
 
 /// The logs have at least this part of the width, however short they are.
-const LOG_SHARE: f64 = 0.47;
+const LOG_SHARE: f64 = 0.4;
 
 /// The logs' least part of the width on a projector, whose fields are wide, unless a lesson names what matters.
-const PROJECTED_LOG_SHARE: f64 = 0.3;
+const PROJECTED_LOG_SHARE: f64 = 0.24;
 
 /// Logs that name their keys may need this part of the width, in the smallest letters.
 const KEYED_SHARE: f64 = 0.3;
@@ -45,6 +46,12 @@ const KEYED_SHARE: f64 = 0.3;
 /// The letters in the logs shrink to this part for the sake of useful columns, and as far as they can be read for
 /// essential ones.
 const SHRUNK: f64 = 0.8;
+
+/// The keys give way if they would leave fewer entries than this with their values.
+const MIN_LABELS: usize = 2;
+
+/// The place of matchIndex and nextIndex among the fields that appear as the room grows.
+const BELIEFS_RANK: usize = 3;
 
 /// A field with its left edge and its width.
 pub(super) struct Placed {
@@ -64,6 +71,8 @@ pub(super) struct Layout {
     pub(super) step: Option<Rc<RaftStep>>,
     /// The message of a stop that has no step of Raft, as in a read.
     pub(super) message: Option<RaftMessage>,
+    /// The message that the caption names: the one that the step has received, unless it is about what the leader sends.
+    pub(super) named_message: Option<Packet>,
     pub(super) focus: Focus,
     /// Whether a lesson waits for an answer.
     pub(super) is_asking: bool,
@@ -77,7 +86,7 @@ pub(super) struct Layout {
     pub(super) log_right: f64,
     pub(super) log_font: f64,
     pub(super) columns: Vec<Column>,
-    /// How much of their keys the entries show.
+    /// The longest key that an entry shows.
     pub(super) key_chars: usize,
     pub(super) known_keys: KnownKeys,
 }
@@ -148,8 +157,13 @@ impl Layout {
             named,
             &focus.named.values,
         );
-        let [mut before, after] =
-            fitting_fields(view, kind, (&keys, named), &heights, right - left - needed);
+        let [mut before, after] = fitting_fields(
+            view,
+            kind,
+            (&keys, named, &focus),
+            &heights,
+            right - left - needed,
+        );
 
         let width = |field: &Field| field.width(&heights, &frame.nodes);
         // The badges show the roles too, so those give way before entries are folded.
@@ -166,17 +180,27 @@ impl Layout {
             .clamp(heights.font * SHRUNK, heights.font)
             .min(room / essential_em)
             .max(heights.least);
+        let keyed = planner.columns(room / log_font);
+        let bare_label = |index| label_em(frame, index, &focus.named, &known_keys, 0);
+        let bare =
+            Planner::new(&wishes, highest_term.unwrap_or(0), &bare_label).columns(room / log_font);
+        let (key_chars, columns) = if count_labels(&keyed) < count_labels(&bare).min(MIN_LABELS) {
+            (0, bare)
+        } else {
+            (key_chars, keyed)
+        };
         Self {
             fields: side_by_side(before, left, &width)
                 .chain(side_by_side(after, log_right, &width))
                 .collect(),
-            columns: planner.columns(room / log_font),
+            columns,
             frame: frame.clone(),
             system: view.setup.system_kind(),
             voice: view.voice,
             names_changes: names_changes(view),
             about_broken_rules: about(&broken_rules, view.setup.system_kind()),
             broken_rules,
+            named_message: step.as_deref().and_then(|own| named_message(view, own)),
             step,
             message: view.stop().and_then(|stop| Some(stop.message?.0)),
             focus,
@@ -232,7 +256,18 @@ impl Layout {
     }
 }
 
-/// How much of their keys the entries can show in a view of this width, in its smallest letters. Keys give way to what a
+fn count_labels(columns: &[Column]) -> usize {
+    columns.iter().filter(|column| column.is_labelled).count()
+}
+
+fn named_message(view: &View, step: &RaftStep) -> Option<Packet> {
+    let received = step.received()?;
+    let sends = DecidingRule::of(view).is_some_and(|rule| rule.is_about_sending());
+    let named = if sends { step.sent.first()? } else { received };
+    Some(named.packet)
+}
+
+/// The longest key that the entries can show in a view of this width, in its smallest letters. Keys give way to what a
 /// text names.
 fn fitting_key_chars(frame: &Frame, focus: &Focus, known: &KnownKeys, width_em: f64) -> usize {
     let fits = |chars: &usize| {
@@ -260,7 +295,7 @@ fn lane_width(heights: &Heights) -> f64 {
 fn fitting_fields(
     view: &View,
     kind: DisplayKind,
-    (keys, focus): (&WantedKeys, &Named),
+    (keys, focus, marked): (&WantedKeys, &Named, &Focus),
     heights: &Heights,
     room: f64,
 ) -> [Vec<Field>; 2] {
@@ -281,25 +316,43 @@ fn fitting_fields(
     let members = has_own_members(frame)
         .then_some(Field::Configuration)
         .or(joint.cloned().map(Field::Membership));
-    let with = |extras: usize| {
+    let beliefs = Rc::from_iter(
+        frame
+            .nodes
+            .iter()
+            .map(|node| marked.progress(frame, node.node)),
+    );
+    // These fields stay during an election, so that the logs do not move.
+    let has_beliefs =
+        frame.nodes.len() > 1 && system.has_raft_log() && system != SystemKind::Maelstrom;
+    let with = |(extras, names_roles): (usize, bool)| {
         // The paper's variable names need a header of two lines. Without one, such a field appears only if the text names it.
         let named = |rank: usize, field: Field| {
             let has_room = extras >= rank && heights.has_tall_header;
             (has_room || focus.variables.contains(&field.name())).then_some(field)
         };
         let before = [
-            roles.clone(),
+            if names_roles { roles.clone() } else { None },
             (leaders(frame).count() > 1).then_some(Field::Selector),
             members.clone(),
             Some(Field::CurrentTerm),
             named(1, Field::VotedFor),
         ];
         let commit = is_presented.then_some(Field::CommitIndex);
+        let belief = |field: Field| {
+            if has_beliefs {
+                named(BELIEFS_RANK, field)
+            } else {
+                None
+            }
+        };
         let numbers = [
-            commit.or_else(|| named(3, Field::CommitIndex)),
-            named(4, Field::LastApplied),
+            belief(Field::MatchIndex(Rc::clone(&beliefs))),
+            belief(Field::NextIndex(Rc::clone(&beliefs))),
+            commit.or_else(|| named(4, Field::CommitIndex)),
+            named(5, Field::LastApplied),
         ];
-        let count = usize::from(extras >= 2) + extras.saturating_sub(4);
+        let count = usize::from(extras >= 2) + extras.saturating_sub(5);
         let mut shown = keys.first(count);
         // An empty catalog can be clicked, too.
         if shown.is_empty() && count > 0 {
@@ -328,8 +381,14 @@ fn fitting_fields(
             .sum::<f64>()
             <= room
     };
-    let mut richest_first = (1..=3 + MAX_KEYS).rev().map(with);
-    richest_first.find(fits).unwrap_or_else(|| with(0))
+    // The badges show the roles too, so those give way to the leader's beliefs.
+    let rich = (BELIEFS_RANK..=4 + MAX_KEYS)
+        .rev()
+        .map(|extras| (extras, true));
+    let without_roles = has_beliefs.then_some((BELIEFS_RANK, false));
+    let poor = (1..BELIEFS_RANK).rev().map(|extras| (extras, true));
+    let mut richest_first = rich.chain(without_roles).chain(poor).map(with);
+    richest_first.find(fits).unwrap_or_else(|| with((0, true)))
 }
 
 /// Places fields one after another, from `start` to the right.

@@ -1,5 +1,7 @@
 //! The legend. It explains the marks that are in use, as far as one line has room. The help lists all of them.
 
+use std::ops::Range;
+
 use glassraft_lessons::paper::{configuration_entries, undiscarded};
 use glassraft_lessons::visible_data::lagging_applied;
 use yew::prelude::*;
@@ -11,6 +13,7 @@ use crate::words::legend::Mark;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::cells::{body, dot, flag, rect, triangle};
+use super::fields::Field;
 use super::layout::Layout;
 
 /// The width of a sign with the space after it, and the space between two items, in em.
@@ -49,14 +52,14 @@ impl Sign {
 
 pub(super) fn draw(layout: &Layout) -> Html {
     let heights = &layout.heights;
-    let Some(y) = heights.legend else {
-        return html! { <g /> };
-    };
     if layout.is_blank() {
         return html! { <g /> };
     }
+    let Some(y) = heights.legend else {
+        return in_header(layout);
+    };
     let font = (heights.small * 0.95).max(heights.least);
-    let width = |(_, text): &(Sign, String)| (SIGN_EM + text_em(text) + SPACE_EM) * font;
+    let width = |item: &(Sign, String)| width_em(item) * font;
     let end = heights.size.width - heights.margin + SPACE_EM * font;
     let mut items = in_use(layout, true);
     // The last item is the least important one, and not worth leaving out the name of the leader.
@@ -65,13 +68,47 @@ pub(super) fn draw(layout: &Layout) -> Html {
     }
     // The legend begins below the logs if it can.
     let whole: f64 = items.iter().map(width).sum();
-    let mut x = layout.log_left.min(end - whole).max(heights.margin);
+    let start = layout.log_left.min(end - whole).max(heights.margin);
+    line(&items, start..end, y, font)
+}
+
+/// Without a line of its own, the legend names the leader's two marks after the title of the log, unless fields do that.
+fn in_header(layout: &Layout) -> Html {
+    let heights = &layout.heights;
+    let has_fields = layout
+        .fields
+        .iter()
+        .any(|placed| matches!(placed.field, Field::NextIndex(_)));
+    let mut items = in_use(layout, false);
+    let is_needed = heights.has_tall_header && layout.broken_rules.is_empty() && !has_fields;
+    items.retain(|(sign, _)| is_needed && matches!(sign, Sign::Next | Sign::Match));
+    let start =
+        layout.log_left + (text_em(texts::logs_view::log_index()) + SPACE_EM) * heights.small;
+    let needed_em: f64 = items.iter().map(width_em).sum();
+    let font = ((layout.log_right - start) / needed_em)
+        .min(heights.small)
+        .max(heights.least);
+    line(
+        &items,
+        start..layout.log_right,
+        heights.header_line(true),
+        font,
+    )
+}
+
+fn width_em((_, text): &(Sign, String)) -> f64 {
+    SIGN_EM + text_em(text) + SPACE_EM
+}
+
+/// The items that have room between two edges.
+fn line(items: &[(Sign, String)], room: Range<f64>, y: f64, font: f64) -> Html {
+    let mut x = room.start;
     let drawn = items.iter().filter_map(|item| {
         let left = x;
-        if left + width(item) > end + 0.1 {
+        if left + width_em(item) * font > room.end + 0.1 {
             return None;
         }
-        x += width(item);
+        x += width_em(item) * font;
         Some(html! {
             <g transform={format!("translate({left:.1} {y:.1})")} data-mark={item.0.mark().id()}>
                 { sign(item.0, font) }

@@ -104,14 +104,11 @@ pub(super) fn faults(layout: &Layout) -> Html {
             </g>
         }
     });
-    // The message on the card has come this way.
-    let received = layout.step.as_ref().and_then(|step| step.received());
-    let arrival = received.map(|message| {
-        let Packet { from, to, .. } = message.packet;
+    let arrival = layout.named_message.map(|Packet { from, to, .. }| {
         let Point { x, y } = lane.at(from, to, 1.0);
         let head = heights.font * 0.42;
         html! {
-            <g class="arrival" stroke-width={px(heights.font * 0.1)}>
+            <g class="arrival" data-route={format!("{from} {to}")} stroke-width={px(heights.font * 0.1)}>
                 <path d={lane.path(from, to)} />
                 <path class="tip" d={format!("M{x:.1} {y:.1}l{head:.1} {:.1}v{:.1}z", -head * 0.55, head * 1.1)} />
             </g>

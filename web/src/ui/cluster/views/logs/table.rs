@@ -232,6 +232,20 @@ fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) ->
                 </text>
             };
         }
+        Field::NextIndex(peers) | Field::MatchIndex(peers)
+            if peers[node.node.index()].is_some() =>
+        {
+            let size = field.font(&layout.heights) * 0.55;
+            let x = left + width / 2.0 - size * (0.75 + 0.9 * text_em(&field.text(node)));
+            let mark = if matches!(field, Field::NextIndex(_)) {
+                cells::triangle
+            } else {
+                cells::dot
+            };
+            return html! {
+                <g class="believed" transform={format!("translate({:.1} 0)", size * 0.6)}>{ mark(x, -size / 2.0, size) }{ text }</g>
+            };
+        }
         Field::Catalog(key, of_key) => (Some(&key[..]), of_key),
         _ => return text,
     };

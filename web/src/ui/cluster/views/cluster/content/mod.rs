@@ -66,6 +66,8 @@ pub(super) struct NodeContent {
     pub(super) keeps_catalog: bool,
     /// Whether the catalog reflects every entry of the log.
     pub(super) has_applied_all: bool,
+    /// Whether the node runs and has every committed entry, so that a missing key only waits to be applied.
+    pub(super) has_all_committed: bool,
     /// Whether the node is down and has no data.
     pub(super) has_empty_disk: bool,
     pub(super) has_log: bool,
@@ -208,6 +210,8 @@ impl Content {
                 values: std::mem::take(&mut values[frame_node.node.index()]),
                 keeps_catalog: frame_node.has_database,
                 has_applied_all: frame_node.applied_index() >= frame_node.last_index(),
+                has_all_committed: frame_node.role().is_some()
+                    && has_all_committed(frame, frame_node),
                 has_empty_disk: frame_node.has_empty_disk(),
                 has_log: frame_node.last_index() > 0,
                 keeps_last_save: system == SystemKind::Redis,
@@ -229,4 +233,12 @@ impl Content {
 /// Whether the catalogs have anything to show.
 pub(super) fn has_data(frame: &Frame) -> bool {
     !newest_keys(frame, 1).is_empty() || !instances(frame).is_empty()
+}
+
+fn has_all_committed(frame: &Frame, node: &NodeFrame) -> bool {
+    let newest = frame.nodes.iter().max_by_key(|other| other.commit);
+    newest.is_some_and(|other| {
+        other.commit <= node.last_index()
+            && node.term_at(other.commit) == other.term_at(other.commit)
+    })
 }

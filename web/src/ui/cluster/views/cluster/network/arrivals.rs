@@ -31,6 +31,7 @@ pub(in super::super) fn arrivals(
         outward: None,
         inward: None,
         is_silent: !peer.is_heard,
+        is_idle: false,
     }));
     let routes = Routes::new(layout, &wires);
     let font = layout.measures.message;

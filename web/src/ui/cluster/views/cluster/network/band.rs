@@ -37,7 +37,7 @@ pub(in super::super) struct BandProps {
 pub(in super::super) fn Band(props: &BandProps) -> Html {
     let layout = &props.layout;
     let named = use_named();
-    let (heartbeats, messages) = use_messages(layout, props.shows_all, named.hides_roles);
+    let (quiet, messages) = use_messages(layout, props.shows_all, named.hides_roles);
     let arrived = use_view(arrived_reply);
     let labelled = messages.iter().chain(&arrived);
     let ends = |message: &MovingMessage| pair(message.packet.from, message.packet.to);
@@ -46,11 +46,12 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
         let Packet {
             from, to, label, ..
         } = message.packet;
-        (label == 0 || props.shows_all) && layout.cut_between(from.index(), to.index()).is_none()
+        let is_across = layout.cut_between(from.index(), to.index()).is_some();
+        message.is_notable() || (label == 0 || props.shows_all) && !is_across
     };
     let busy = labelled
         .clone()
-        .chain(heartbeats.iter().filter(needs_wire))
+        .chain(quiet.iter().filter(needs_wire))
         .map(ends);
     let wiring = use_wiring(layout, busy.collect(), named.hides_roles);
     let labels = use_labels(labelled.clone().copied().collect(), named.hides_logs);
@@ -71,7 +72,7 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
         open_menu: props.open_menu.clone(),
     };
     let font = layout.measures.message;
-    let selected = heartbeats
+    let selected = quiet
         .iter()
         .chain(&messages)
         .find(|message| Some(message.sent) == props.selected);
@@ -80,14 +81,14 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
         let is_selected = selected_wire.is_some_and(|(chosen, _)| chosen == place);
         busy_wire(&wiring, place, own, is_selected, font)
     });
-    let beats = heartbeats.iter().filter_map(|message| {
+    let beats = quiet.iter().filter_map(|message| {
         let (place, is_outward) = wiring.wire_of(&message.packet)?;
         // The sign of a cut says more than the heartbeats that run into it.
-        if wiring.wires[place].fault(is_outward) == Some(LinkFault::Cut) {
+        if wiring.wires[place].fault(is_outward) == Some(LinkFault::Cut) && !message.is_notable() {
             return None;
         }
         let route = &wiring.routes.all[place];
-        Some(message_drawing::heartbeat(
+        Some(message_drawing::quiet_message(
             message, route, is_outward, font, &controls,
         ))
     });
@@ -142,7 +143,7 @@ fn place_arrows<'a>(wiring: &'a Wiring, travellers: &'a [Vec<Traveller>]) -> Vec
     arrows
 }
 
-/// The plain heartbeats, and the messages that get a label.
+/// The quiet messages, which are plain heartbeats and those that no longer matter, and the messages that get a label.
 #[hook]
 fn use_messages(
     layout: &Rc<Layout>,
@@ -156,17 +157,18 @@ fn use_messages(
             let Packet { from, to, .. } = loss.packet;
             loss.reason == LossReason::Cut && layout.cut_between(from.index(), to.index()).is_some()
         });
-        let is_plain = |message: &MovingMessage| {
-            view.setup.system_kind().is_heartbeat(&message.packet)
+        let is_quiet = |message: &MovingMessage| {
+            let is_plain = view.setup.system_kind().is_heartbeat(&message.packet)
                 && !message.is_notable()
-                && message.lost.is_none()
+                && message.lost.is_none();
+            is_plain || message.is_moot && !message.is_tampered_with() && !message.is_waiting
         };
-        let (mut heartbeats, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_plain);
+        let (mut quiet, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_quiet);
         // Heartbeats would give away who leads.
         if hides_roles {
-            heartbeats.clear();
+            quiet.retain(MovingMessage::is_notable);
         }
-        (heartbeats, others)
+        (quiet, others)
     })
 }
 

@@ -220,7 +220,7 @@ impl<'a> ClientBox<'a> {
         let (status, read) = client.user.as_ref()?;
         let (x, width) = box_span(layout, font);
         let plain = words::views::client(voice, status);
-        let node = NodeId::new(u8::try_from(client.node + 1).ok()?)?;
+        let node = NodeId::new(u8::try_from(client.server + 1).ok()?)?;
         // What a client does with a stream is a part of its name.
         let has_stream = matches!(status, ClientStatus::Streams(_));
         let name = match naming {
@@ -309,7 +309,11 @@ fn wires(boxes: &[ClientBox<'_>], layout: &Layout, routes: &Routes, row: usize) 
         let column = layout.columns.get(node).filter(|own| own.row == row)?;
         Some(Point::new(column.middle(), layout.rows[row].card))
     };
-    let present = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.node)));
+    let present = Vec::from_iter(
+        boxes
+            .iter()
+            .filter_map(|own| port(own.client.server).or_else(|| port(own.client.node))),
+    );
     let former = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.came_from?)));
     let farthest = present
         .iter()
@@ -344,7 +348,7 @@ fn mark(client: &AtNode, layout: &Layout) -> Option<Html> {
     let radius = layout.measures.radius;
     let scale = (radius / 36.0).max(layout.measures.least / 10.9);
     // The mark sits on the card's corner, where it leaves the name free.
-    let head = layout.head(client.node)?;
+    let head = layout.head(client.server)?;
     let at = Point::new(head.x + MARK_INSET_PX * scale, head.y);
     Some(html! { <g key={client.node}>{ bubble(client.node, status, at, scale) }</g> })
 }

@@ -1,7 +1,7 @@
 //! Draws a message as an arrow. A request is filled, and a reply is hollow.
 
 use glassraft_component::component;
-use glassraft_world::EventId;
+use glassraft_world::{EventId, MessageKind};
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag};
@@ -161,8 +161,9 @@ fn ArrowButton(props: &ArrowButtonProps) -> Html {
     button.draw(name, class, is_paused, content)
 }
 
-/// A heartbeat or its reply, as a small arrowhead that follows the whole wire. It passes beneath the other messages.
-pub(super) fn heartbeat(
+/// A heartbeat, its reply or a message that no longer matters, as a small arrowhead that follows the whole wire. It passes beneath the
+/// other messages.
+pub(super) fn quiet_message(
     message: &MovingMessage,
     route: &Route,
     is_outward: bool,
@@ -179,27 +180,28 @@ pub(super) fn heartbeat(
     );
     html! {
         <g key={message.sent.0} transform={format!("translate({:.1} {:.1}) rotate({heading:.0})", point.x, point.y)}>
-            <HeartbeatButton {button} {font} />
+            <QuietButton {button} {font} />
         </g>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct HeartbeatButtonProps {
+struct QuietButtonProps {
     button: MessageButton,
     font: f64,
 }
 
 #[component]
-fn HeartbeatButton(props: &HeartbeatButtonProps) -> Html {
+fn QuietButton(props: &QuietButtonProps) -> Html {
     let button = &props.button;
     let (voice, is_paused) = use_view(|view| (view.voice, !view.playing));
     let is_reply = button.packet.kind.is_response();
-    let class = classes!(
-        "routine",
-        Look::Heartbeat.class(),
-        is_reply.then_some("reply")
-    );
+    let look = match button.packet.kind {
+        _ if !button.is_notable => Look::Heartbeat,
+        kind if kind.is_vote() || kind == MessageKind::VoteRequest => Look::Vote,
+        _ => Look::Mixed,
+    };
+    let class = classes!("routine", look.class(), is_reply.then_some("reply"));
     let content = html! {
         <><circle class="reach" r={px(HEARTBEAT_REACH_PX)} />{ arrowhead(props.font / UNSCALED_FONT_PX) }</>
     };

@@ -31,7 +31,7 @@ pub(super) enum Look {
     /// A question about a read or a lease, any other call, or the answer.
     Question,
     Heartbeat,
-    /// Several messages of different kinds.
+    /// Several messages of different kinds, or one whose kind no longer matters.
     Mixed,
 }
 

@@ -138,11 +138,6 @@ impl Marks {
             sign,
             travellers,
         } = *wire;
-        let fullest = if stretch.is_shared {
-            fullest.max(Detail::Short)
-        } else {
-            fullest
-        };
         let mut placed = Vec::new();
         let mut fits = false;
         for detail in Detail::ALL.into_iter().filter(|detail| *detail >= fullest) {

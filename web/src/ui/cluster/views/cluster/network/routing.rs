@@ -2,7 +2,8 @@
 //!
 //! A wire gets the lowest lane that is free all along, and short wires choose first. The wires of one hub therefore nest and never
 //! cross. If there are more wires than lanes, the lanes move closer together. Where even that is not enough, all wires of a hub
-//! share one lane, with a branch to each peer.
+//! share one lane, with a branch to each peer. The wires of several hubs, such as rival candidates, cross, and would be a tangle in
+//! narrower lanes, so they share lanes as soon as there are too few.
 
 use glassraft_base::NodeId;
 
@@ -52,6 +53,13 @@ pub(super) struct Route {
 }
 
 impl Route {
+    /// The points from the start of the stretch to the peer.
+    pub(super) fn branch(&self) -> Vec<Point> {
+        let mut points = vec![Point::new(self.stretch.start, self.stretch.y)];
+        points.extend(&self.points[self.points.len() - 2..]);
+        points
+    }
+
     /// Where a heartbeat is at this part of the way from the hub, and the angle in degrees at which the wire runs there.
     pub(super) fn at(&self, part: f64) -> (Point, f64) {
         let length = |leg: &[Point]| (leg[1].x - leg[0].x).abs() + (leg[1].y - leg[0].y).abs();
@@ -93,7 +101,7 @@ impl Routes {
         let spans = self.lanes.spans.iter();
         let passed = spans.filter(|(span, _)| span.row == row && span.left <= end);
         let lane = passed.map(|(_, lane)| lane + 1).max().unwrap_or(0);
-        if self.lanes.skipped + lane < layout.measures.lanes.max(self.lanes.count()) {
+        if self.lanes.level(lane) < layout.measures.lanes.max(self.lanes.count()) {
             self.lanes.y(layout, &layout.rows[row], lane)
         } else {
             layout.rows[row].band + BAND_HEAD_PX / 2.0
@@ -129,6 +137,8 @@ struct Lanes {
     spans: Vec<(Span, usize)>,
     /// The number of the band's lowest lanes that are left to the branches of shared ones.
     skipped: usize,
+    /// Whether every other lane of the band stays empty.
+    are_spread: bool,
 }
 
 impl Lanes {
@@ -157,10 +167,15 @@ impl Lanes {
         (measures.lanes - 1) as f64 * measures.lane_pitch() / (self.count() - 1) as f64
     }
 
+    /// The number of the band's lanes below one that has been given out.
+    fn level(&self, lane: usize) -> usize {
+        self.skipped + if self.are_spread { 2 * lane } else { lane }
+    }
+
     fn y(&self, layout: &Layout, row: &Row, lane: usize) -> f64 {
         let pitch = self.pitch(layout).max(MIN_SHARED_PITCH_PX);
         let lowest = row.card - layout.measures.lowest_lane();
-        (lowest - (self.skipped + lane) as f64 * pitch).max(row.band + BAND_HEAD_PX)
+        (lowest - self.level(lane) as f64 * pitch).max(row.band + BAND_HEAD_PX)
     }
 }
 
@@ -190,7 +205,12 @@ fn separate(layout: &Layout, wires: &[Wire]) -> Option<Routes> {
         let (start, end) = ends[place];
         lane_of[place] = lanes.take(Span::between(0, start, end));
     }
-    if lanes.pitch(layout) < MIN_PITCH_SHARE * layout.measures.lane_pitch() - f64::EPSILON.sqrt() {
+    let least_share = if has_rivals(wires) {
+        1.0
+    } else {
+        MIN_PITCH_SHARE
+    };
+    if lanes.pitch(layout) < least_share * layout.measures.lane_pitch() - f64::EPSILON.sqrt() {
         return None;
     }
     let row = layout.rows.first()?;
@@ -209,6 +229,14 @@ fn separate(layout: &Layout, wires: &[Wire]) -> Option<Routes> {
     };
     let all = ends.iter().zip(lane_of).map(route).collect();
     Some(Routes { all, lanes })
+}
+
+/// Whether more than one hub has several wires.
+fn has_rivals(wires: &[Wire]) -> bool {
+    let has_several = |hub: &NodeId| wires.iter().filter(|wire| wire.hub == *hub).count() > 1;
+    let mut hubs = wires.iter().map(|wire| wire.hub).filter(has_several);
+    hubs.next()
+        .is_some_and(|first| hubs.any(|other| other != first))
 }
 
 /// Where the wire to `other` leaves the card of `node`. The wire to the farthest node is the innermost, so that none cross.
@@ -230,16 +258,17 @@ fn port(layout: &Layout, wires: &[Wire], node: NodeId, other: NodeId) -> f64 {
     own + distance.signum() * (innermost + farther.count() as f64 * spacing(layout))
 }
 
-/// Lets the wires of each hub share a lane, which is their *trunk*. The labels stand on the branch to each peer. If the band has the
-/// room, that branch has a level part of its own below all trunks.
+/// Lets the wires of each hub share a lane, which is their *trunk*. The labels stand on the branch to each peer. Below a single
+/// trunk, that branch has a level part of its own if the band has the room. Several trunks keep apart instead.
 fn shared(layout: &Layout, wires: &[Wire]) -> Routes {
     let mut lanes = Lanes::default();
     let trunks = trunks(layout, wires).into_iter();
     let taken = Vec::from_iter(trunks.map(|(hub, span)| ((hub, span.row), lanes.take(span))));
-    let has_low_branches = 2 * lanes.count() <= layout.measures.lanes;
+    let has_low_branches = lanes.count() == 1 && layout.measures.lanes > 1;
     if has_low_branches {
-        lanes.skipped = lanes.count().max(layout.measures.lanes - lanes.count() - 1);
+        lanes.skipped = (layout.measures.lanes - 2).max(1);
     }
+    lanes.are_spread = !has_low_branches && 2 * lanes.count() <= layout.measures.lanes;
     let lane = |hub: NodeId, row: usize| {
         let found = taken.iter().find(|(trunk, _)| *trunk == (hub, row));
         found.map_or(0, |(_, own)| *own)

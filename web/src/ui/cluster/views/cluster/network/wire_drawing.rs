@@ -129,9 +129,7 @@ pub(super) fn line(wire: &Wire, route: &Route) -> Html {
         return html! { <path class={classes!("wire", state)} d={path(points)} /> };
     }
     // A fault on a shared lane would seem to affect the nodes beyond it, too.
-    let mut branch = vec![Point::new(route.stretch.start, route.stretch.y)];
-    branch.extend(&points[points.len() - 2..]);
-    html! { <><path class="wire" d={path(points)} /><path class={classes!("wire", "branch", state)} d={path(&branch)} /></> }
+    html! { <><path class="wire" d={path(points)} /><path class={classes!("wire", "branch", state)} d={path(&route.branch())} /></> }
 }
 
 fn fault_class(wire: &Wire) -> Option<&'static str> {
@@ -193,9 +191,16 @@ pub(super) fn BusyWire(props: &BusyWireProps) -> Html {
         outward.or(inward).map(Look::class),
         props.is_selected.then_some("selected")
     );
+    // The colour of a reply would hide that of the requests with which it shares a lane.
+    let is_on_branch = props.route.stretch.is_shared && outward.is_none() && !props.is_selected;
+    let d = if is_on_branch {
+        path(&props.route.branch())
+    } else {
+        path(points)
+    };
     html! {
         <g>
-            if props.is_selected || !props.is_faulty { <path {class} d={path(points)} /> }
+            if props.is_selected || !props.is_faulty { <path {class} {d} /> }
             { head(outward, points[points.len() - 1]) }
             { head(inward, points[0]) }
         </g>

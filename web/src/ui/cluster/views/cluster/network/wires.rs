@@ -1,4 +1,5 @@
-//! Which wires are drawn: those of a leader or a candidate, those with a message, and those with a fault.
+//! Which wires are drawn: those of a leader, those with a message, and those with a fault. A candidate's other wires only keep their
+//! lanes free, so that no wire jumps when a message arrives.
 
 use std::collections::BTreeSet;
 
@@ -29,6 +30,8 @@ pub(super) struct Wire {
     pub(super) inward: Option<LinkFault>,
     /// Whether nothing can come from one end, for example because that node is down.
     pub(super) is_silent: bool,
+    /// Whether the wire has no news, and is not drawn.
+    pub(super) is_idle: bool,
 }
 
 impl Wire {
@@ -49,7 +52,7 @@ impl Wire {
     }
 }
 
-/// The wires that matter. `busy` are the pairs with a message, and `talkers` the nodes whose wires are drawn even without one.
+/// The wires that matter. `busy` are the pairs with a message, and `talkers` the nodes whose wires have a lane even without one.
 pub(super) fn wires(
     frame: &Frame,
     setup: &Setup,
@@ -95,15 +98,23 @@ pub(super) fn wires(
     let is_down = |node| frame.node(node).is_none_or(|own| own.role().is_none());
     let wire = |&(a, b): &Pair| {
         let (hub, peer) = if rank(b) > rank(a) { (b, a) } else { (a, b) };
+        let outward = fault(hub, peer);
+        let inward = fault(peer, hub);
+        let has_news = busy.contains(&(a, b)) || outward.or(inward).is_some();
         Wire {
             hub,
             peer,
-            outward: fault(hub, peer),
-            inward: fault(peer, hub),
+            outward,
+            inward,
+            is_idle: !has_news && !leads(frame, a) && !leads(frame, b),
             is_silent: is_down(hub) || is_down(peer),
         }
     };
     drawn.iter().map(wire).collect()
+}
+
+pub(super) fn leads(frame: &Frame, node: NodeId) -> bool {
+    frame.node(node).and_then(|own| own.role()) == Some(Role::Leader)
 }
 
 /// The nodes that lead or ask for votes.

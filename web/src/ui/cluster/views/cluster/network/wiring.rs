@@ -31,7 +31,10 @@ impl Wiring {
     /// The position of a message's wire, and whether the message goes from the hub to the peer. `None` if that wire is not drawn.
     pub(super) fn wire_of(&self, packet: &Packet) -> Option<(usize, bool)> {
         let ends = pair(packet.from, packet.to);
-        let place = self.wires.iter().position(|wire| wire.pair() == ends)?;
+        let place = self
+            .wires
+            .iter()
+            .position(|wire| wire.pair() == ends && !wire.is_idle)?;
         Some((place, self.wires[place].hub == packet.from))
     }
 }
@@ -53,10 +56,12 @@ pub(super) fn use_wiring(
     } else {
         wires::talkers(&store.view().frame)
     };
+    let mut leaders = talkers.clone();
+    leaders.retain(|node| wires::leads(&store.view().frame, *node));
     // Leaving out the wires that are drawn anyway keeps the wiring from being worked out for every message.
     let is_extra = |(a, b): &Pair| {
         let is_across = layout.cut_between(a.index(), b.index()).is_some();
-        is_across || !talkers.contains(a) && !talkers.contains(b)
+        is_across || !leaders.contains(a) && !leaders.contains(b)
     };
     let busy = BTreeSet::from_iter(busy.into_iter().filter(is_extra));
     use_memo(
@@ -117,7 +122,11 @@ pub(super) struct WiresProps {
 #[component]
 pub(super) fn Wires(props: &WiresProps) -> Html {
     let Wiring { wires, routes, .. } = &*props.wiring;
-    let lines = wires.iter().zip(&routes.all).map(|(wire, route)| {
+    let drawn = wires
+        .iter()
+        .zip(&routes.all)
+        .filter(|(wire, _)| !wire.is_idle);
+    let lines = drawn.map(|(wire, route)| {
         let (a, b) = wire.pair();
         html! { <WireLine key={format!("{a}-{b}")} wire={*wire} route={route.clone()} reach={props.reach} open_menu={&props.open_menu} /> }
     });

@@ -21,6 +21,7 @@ impl Frame {
     }
 
     /// The node that the user's client beside this one has asked last.
+    #[doc(hidden)]
     #[must_use]
     pub fn server_of_client(&self, beside: NodeId) -> NodeId {
         *self.exchanges.servers.get(&beside).unwrap_or(&beside)

@@ -119,9 +119,8 @@ impl Layout {
             size.width / least_font(kind, size),
         );
         let label = |index| label_em(frame, index, &focus.named, &known_keys, key_chars);
-        let highest_term = frame.nodes.iter().map(|node| node.term).max();
-        let planner = Planner::new(&wishes, highest_term.unwrap_or(0), &label);
-        let (essential_em, useful_em) = planner.needed_em();
+        let highest_term = frame.nodes.iter().map(|node| node.term).max().unwrap_or(0);
+        let (essential_em, useful_em) = Planner::new(&wishes, highest_term, &label).needed_em();
         // Under a workload, the width that the logs need changes all the time, so fitting the badges and fields to it would make them
         // flicker.
         let is_steady = frame.workload.clients == 0;
@@ -140,14 +139,8 @@ impl Layout {
         let left = badges + badge_width(&heights) + lane_width(&heights);
         let right = size.width - heights.margin - heights.small * 0.3;
 
-        let is_free = kind == DisplayKind::Projected && view.throttled.lesson.is_none();
-        let share = if is_free {
-            PROJECTED_LOG_SHARE
-        } else {
-            LOG_SHARE
-        };
         let needed = if is_steady {
-            (useful_em * heights.font).max(size.width * share)
+            (useful_em * heights.font).max(size.width * log_share(view, kind))
         } else {
             size.width * 0.55
         };
@@ -180,15 +173,10 @@ impl Layout {
             .clamp(heights.font * SHRUNK, heights.font)
             .min(room / essential_em)
             .max(heights.least);
-        let keyed = planner.columns(room / log_font);
-        let bare_label = |index| label_em(frame, index, &focus.named, &known_keys, 0);
-        let bare =
-            Planner::new(&wishes, highest_term.unwrap_or(0), &bare_label).columns(room / log_font);
-        let (key_chars, columns) = if count_labels(&keyed) < count_labels(&bare).min(MIN_LABELS) {
-            (0, bare)
-        } else {
-            (key_chars, keyed)
-        };
+        let (key_chars, columns) = with_or_without_keys(key_chars, |chars| {
+            let label = |index| label_em(frame, index, &focus.named, &known_keys, chars);
+            Planner::new(&wishes, highest_term, &label).columns(room / log_font)
+        });
         Self {
             fields: side_by_side(before, left, &width)
                 .chain(side_by_side(after, log_right, &width))
@@ -256,8 +244,28 @@ impl Layout {
     }
 }
 
-fn count_labels(columns: &[Column]) -> usize {
-    columns.iter().filter(|column| column.is_labelled).count()
+/// The columns that `plan` makes for keys of this length, or for no keys if those would crowd out the values, with the length chosen.
+fn with_or_without_keys(
+    key_chars: usize,
+    plan: impl Fn(usize) -> Vec<Column>,
+) -> (usize, Vec<Column>) {
+    let labels = |columns: &[Column]| columns.iter().filter(|column| column.is_labelled).count();
+    let keyed = plan(key_chars);
+    let bare = plan(0);
+    if labels(&keyed) < labels(&bare).min(MIN_LABELS) {
+        (0, bare)
+    } else {
+        (key_chars, keyed)
+    }
+}
+
+/// The least part of the width that the logs have.
+fn log_share(view: &View, kind: DisplayKind) -> f64 {
+    if kind == DisplayKind::Projected && view.throttled.lesson.is_none() {
+        PROJECTED_LOG_SHARE
+    } else {
+        LOG_SHARE
+    }
 }
 
 fn named_message(view: &View, step: &RaftStep) -> Option<Packet> {

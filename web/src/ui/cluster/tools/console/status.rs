@@ -19,7 +19,7 @@ const MAX_LINE_CHARS: usize = 48;
 
 /// Whether the panel shows the [`Status`], because there is something to say and the console is closed.
 pub(crate) fn has_status_outside_console(view: &View) -> bool {
-    // Elsewhere the bar's dark button says how a paused run goes on.
+    // Outside lessons and tasks, the bar highlights Play or Next step, so a paused run needs no hint.
     let is_guided = view.throttled.lesson.is_some() || view.throttled.task.is_some();
     let has_status = match view.throttled.wait_status {
         WaitStatus::Until { .. } => true,

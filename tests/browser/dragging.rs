@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::cluster::SIDES;
 use crate::keyboard::{press, press_until};
 use crate::page::{Page, with_page};
-use crate::pause;
+use crate::{pause, wait_until_playing};
 
 const START: &str = "#nodes=5&seed=7";
 
@@ -42,6 +42,11 @@ pub(crate) fn point(page: &Page, event: &str, selector: &str) -> Result<()> {
         )
     };
     page.session().developer_tools(command, &details).map(drop)
+}
+
+fn tap(page: &Page, selector: &str) -> Result<()> {
+    point(page, FINGER[0], selector)?;
+    point(page, FINGER[2], selector)
 }
 
 /// Drags a node to an element, and waits until the page says what a drop will do.
@@ -152,10 +157,12 @@ fn a_tapped_node_shows_its_state_instead_of_what_a_click_does() -> Result<()> {
             &json!({ "enabled": true }),
         )?;
         page.leader_after(0)?;
-        pause(page)?;
-        point(page, FINGER[0], &node(2))?;
-        point(page, FINGER[2], &node(2))?;
+        // A click would leave a mouse on the page, and after each layout the browser hovers what is below the mouse.
+        tap(page, "[data-testid=play]")?;
+        wait_until_playing(page, false)?;
+        tap(page, &node(2))?;
         page.wait_until_crashed(2, true)?;
+        page.session().run("await testClock.paint()", &[])?;
         let hint =
             "document.querySelector('[data-testid=node-2]:hover ~ .head-texts .click-action')";
         let display = page.wait_for(

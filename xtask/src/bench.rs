@@ -1,5 +1,6 @@
 //! `cargo xtask bench`: the measurements that the project's figures come from.
 
+mod busy;
 mod frames;
 mod keys;
 mod loading;
@@ -18,7 +19,7 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 16] = [
+const PARTS: [&str; 17] = [
     "world",
     "catalog",
     "memory",
@@ -34,6 +35,7 @@ const PARTS: [&str; 16] = [
     "wasm",
     "loading",
     "keys",
+    "busy",
     "frames",
 ];
 
@@ -129,7 +131,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     let is_wanted = |part: &str| wanted.is_empty() || wanted.iter().any(|each| each == part);
     let mut needed = vec![Tool::WasmTarget];
-    let has_browser = ["wasm", "loading", "keys", "frames"]
+    let has_browser = ["wasm", "loading", "keys", "busy", "frames"]
         .into_iter()
         .any(is_wanted);
     needed.extend(has_browser.then_some(Tool::Chromium));
@@ -169,6 +171,10 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     if is_wanted("keys") {
         keys::measure(&tools, url.as_deref())?;
+    }
+    if is_wanted("busy") {
+        page::build_if_stale(Purpose::Publish)?;
+        busy::measure(&tools, url.as_deref())?;
     }
     if is_wanted("frames") {
         if url.is_none() {

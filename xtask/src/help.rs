@@ -54,7 +54,8 @@ Builds, tests and measures Glassraft. The commands are:
   bench [PART …] [--url URL]
                          Measure the download size and run the benchmarks, both natively
                          and in the browser. `loading` times a first visit, and --url
-                         sets the app that `frames` and `keys` measure.
+                         sets the app that `frames` and `keys` measure, and the one with
+                         which `busy` compares this one.
   fuzz [--inputs N] [--seed S]
                          Parse N corrupted links and files (1000000 by default), and
                          print the input and seed of any failure.

@@ -66,7 +66,7 @@ pub(crate) fn measure(session: &Session, url: &str) -> Result<()> {
 /// Measures the next frames, prints their times, and returns the median of script and drawing together, in ms. A
 /// browser gives its trace only once.
 pub(super) fn next_frames(session: &Session) -> Result<f64> {
-    let seconds = pass_frames(session)?;
+    pass_frames(session)?;
     let mut frames = frames(&spans(&session.take_trace()?));
     frames.drain(..frames.len().saturating_sub(FRAMES as usize));
     ensure!(
@@ -79,7 +79,6 @@ pub(super) fn next_frames(session: &Session) -> Result<f64> {
         "style, layout and paint",
         frames.iter().map(|frame| frame.drawing),
     );
-    println!("  {:>6.1} frames per second", f64::from(FRAMES) / seconds);
     let mut totals: Vec<f64> = frames
         .iter()
         .map(|frame| frame.script + frame.drawing)

@@ -3,16 +3,16 @@
 //! Both runs have equally long logs, two writing clients, and a crashed node that lacks every key. The cost is a mean,
 //! because a median would miss the few frames in which the catalogs change.
 
+use super::busy::{busy_seconds, count_busy_time};
 use super::frames::{FRAMES, LEADER_LIMIT, pass_frames};
 use super::views::prepare;
 use crate::page;
 use crate::screenshots::HAS_LEADER;
 use crate::setup::Tools;
 use crate::ui::say;
-use anyhow::{Context, Result};
+use anyhow::Result;
 use glassraft_launcher::Purpose;
-use glassraft_webdriver::{Browser, Session, VIEWS};
-use serde_json::json;
+use glassraft_webdriver::{Browser, VIEWS};
 
 const TRANSACTIONS: usize = 200;
 const PUTS_IN_TRANSACTION: usize = 100;
@@ -80,10 +80,7 @@ fn costs(tools: &Tools, url: Option<&str>, keys: usize) -> Result<Vec<f64>> {
         lines.push("run 1s".to_owned());
     }
     prepare(session, &Vec::from_iter(lines.iter().map(String::as_str)))?;
-    session.developer_tools(
-        "Performance.enable",
-        &json!({ "timeDomain": "threadTicks" }),
-    )?;
+    count_busy_time(session)?;
     let cost = |(name, script)| {
         session.run(script, &[])?;
         let before = busy_seconds(session)?;
@@ -95,14 +92,4 @@ fn costs(tools: &Tools, url: Option<&str>, keys: usize) -> Result<Vec<f64>> {
         Ok(ms)
     };
     STATES.into_iter().map(cost).collect()
-}
-
-/// The processor time that the page's main thread has used.
-fn busy_seconds(session: &Session) -> Result<f64> {
-    let report = session.developer_tools("Performance.getMetrics", &json!({}))?;
-    let mut metrics = report["metrics"].as_array().into_iter().flatten();
-    metrics
-        .find(|metric| metric["name"] == "TaskDuration")
-        .and_then(|metric| metric["value"].as_f64())
-        .context("the duration of tasks")
 }

@@ -42,6 +42,7 @@ mod loading;
 mod logs;
 mod manual;
 mod moments;
+mod movements;
 mod navigation;
 mod one_file;
 mod opening;

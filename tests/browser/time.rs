@@ -8,6 +8,7 @@ use glassraft_world::{EventId, Setup};
 
 use glassraft_webdriver::VIEWS;
 
+use crate::dragging::point;
 use crate::page::{Page, with_page};
 use crate::{first_events, pause, wait_until_event, wait_until_playing};
 
@@ -566,6 +567,7 @@ fn a_click_on_a_mark_goes_to_its_event() -> Result<()> {
     with_page("marks", START, |page| {
         let leader = page.leader_after(0)?;
         pause(page)?;
+        point(page, "mouseMoved", "[data-testid=timeline]")?;
         page.session()
             .click("[data-testid=\"timeline-mark\"].elected text")?;
         let run = native_run(page.event()?);

@@ -270,7 +270,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .buttons button, .node, .to-peer, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
-    .undo-redo button, .offer-list button, .futures-link, .explain > .variables, \
+    .undo-redo button, .offer-list button, .futures-link, .explain .variables, \
     .lab-buttons button, .time-tools button, .program-output button, .headline .broken, \
     .catalog-controls :is(button, label), .answer-buttons button, .repair, .reason-list button";
 

@@ -58,7 +58,7 @@ add = Anlegen
 # replace = Replace
 replace = Ersetzen
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = Schrittweise schreiben
 
 # reads = Read

@@ -27,7 +27,7 @@ send-to = Send to
 any-node = any node
 add = Add
 replace = Replace
-in-steps = Write step by step
+in-steps = Write in steps
 reads = Read
 
 needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.

@@ -58,7 +58,7 @@ add = Añadir
 # replace = Replace
 replace = Sustituir
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = Escribir por pasos
 
 # reads = Read

@@ -58,7 +58,7 @@ add = Ajouter
 # replace = Replace
 replace = Remplacer
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = Écrire pas à pas
 
 # reads = Read

@@ -58,7 +58,7 @@ add = 追加
 # replace = Replace
 replace = 置換
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = 1歩ずつ書き込む
 
 # reads = Read

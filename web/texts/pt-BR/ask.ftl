@@ -58,7 +58,7 @@ add = Adicionar
 # replace = Replace
 replace = Substituir
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = Escrever por passos
 
 # reads = Read

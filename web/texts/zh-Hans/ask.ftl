@@ -58,7 +58,7 @@ add = 添加
 # replace = Replace
 replace = 替换
 
-# in-steps = Write step by step
+# in-steps = Write in steps
 in-steps = 逐步写入
 
 # reads = Read

@@ -50,7 +50,7 @@ pub use file::{
 pub use focus::{follow_focus, take_lost_focus};
 pub use folders::{ChosenFile, dropped_files, take_chosen_files};
 pub use language::{choose_language, languages, set_language};
-pub use layout::{is_desk, use_desk};
+pub use layout::{is_desk, use_desk, use_phone};
 pub use live::{
     Connection, from_json, get_live, is_saved_run, is_served_live, live_program, live_token,
     post_live,

@@ -98,10 +98,13 @@ pub(crate) fn QuickActions() -> Html {
     });
     let sees_all = use_view(|view| view.seen_by().is_none());
     let is_in_panel = use_actions_in_panel();
-    // In the panel, this hint would take room from the story, so it ends with the first action.
-    let has_room = use_view(View::is_untouched) || !is_in_panel;
-    let may_drag =
-        sees_all && picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task && has_room;
+    // The panel has this hint in its welcome.
+    let may_drag = sees_all
+        && picture == Picture::Cluster
+        && nodes > 1
+        && !is_mesh
+        && !has_task
+        && !is_in_panel;
     let write = |command: fn(&Store) -> Option<SessionCommand>| {
         let writing = store.clone();
         on_click(&store, move |_| command(&writing))
@@ -133,7 +136,7 @@ pub(crate) fn QuickActions() -> Html {
                 <RoutineSwitch />
             }
             <InspectionButtons />
-            <p class={(!is_live).then_some("drag-hint")} hidden={is_cut || is_in_panel && !is_live && !may_drag}>
+            <p hidden={is_cut || is_in_panel && !is_live}>
                 <span>
                     if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }
                 </span>

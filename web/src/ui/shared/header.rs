@@ -19,6 +19,7 @@ use crate::ui::shared::search::{SearchButton, add_node};
 use crate::ui::shared::widgets::{Button, Dropdown, Select, Weight, manual_link, phrase_html};
 use crate::{browser, words};
 
+use super::destinations::{Destinations, DestinationsInMenu, ToLearn};
 use super::language::LanguageField;
 
 #[derive(PartialEq, Properties)]
@@ -70,19 +71,23 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             </button>
         }
     });
-    // During a lesson, the header's usual buttons move into the menu.
-    let is_folded = has_lesson && screen == Screen::Run;
+    let is_in_lesson = has_lesson && screen == Screen::Run;
     let is_plain = use_view(|view| {
         view.throttled
             .lesson
             .as_ref()
             .is_some_and(LessonView::is_plain)
-    }) && is_folded;
+    }) && is_in_lesson;
     let manual = use_view(manual_page);
+    // On a phone, a run needs the room of the bar with the destinations, so they move into the header and its menu.
+    let lacks_bar = browser::use_phone() && (screen.shows_run() || has_systems) && !is_real;
+    let offers_learn = lacks_bar && subject.is_none() && cluster.is_none() && !has_lecture;
+    // Where the header has no room for its usual buttons, they move into the menu.
+    let is_folded = is_in_lesson || offers_learn;
     html! {
-        <header class="head">
+        <header class={classes!("head", (subject.is_some() || cluster.is_some()).then_some("with-subtitle"))}>
             <h1><span class="logo" /><span class="name">{ texts::header::name() }</span></h1>
-            if !is_real { { destinations(&store, destination) } }
+            if !is_real && !lacks_bar { <Destinations /> }
             <p class="subtitle">
                 if let Some(subject) = &subject {
                     <strong>{ &subject.title }</strong>
@@ -94,6 +99,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 }
             </p>
             if !screen.shows_run() { { manual_link(manual) } }
+            if offers_learn { <ToLearn /> }
             if !is_plain { <SearchButton /> }
             if has_lecture {
                 <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>
@@ -111,6 +117,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             }
             if !is_folded { { buttons.clone() }{ leave.clone() } }
             <Dropdown test_id="app-menu" label={texts::header::menu()} icon={LuMenu} weight={Weight::Quiet}>
+                if lacks_bar { <DestinationsInMenu omits_learn={offers_learn} /> }
                 if is_folded { { buttons }{ leave } }
                 if is_plain { <SearchButton /> }
                 if has_lesson {
@@ -144,20 +151,6 @@ fn manual_page(view: &View) -> ManualPage {
         None if run.cluster.is_some() && system == SystemKind::Etcd => ManualPage::Live,
         None => ManualPage::of_system(system),
     }
-}
-
-fn destinations(store: &Store, current: Destination) -> Html {
-    let all = [
-        (Destination::Cluster, "to-cluster", texts::header::cluster()),
-        (Destination::Learn, "to-learn", texts::header::learn()),
-        (Destination::Exam, "to-exam", texts::header::exam()),
-        (Destination::Teach, "to-teach", texts::header::teach()),
-    ];
-    let buttons = all.map(|(destination, test_id, label)| html! {
-        <button type="button" data-testid={test_id} data-label={label} aria-current={(destination == current).then_some("page")}
-            onclick={store.on_click(SessionCommand::Go(destination))}>{ label }</button>
-    });
-    html! { <nav class="destinations" aria-label={texts::header::name()}>{ for buttons }</nav> }
 }
 
 /// The quiz, lesson, task, table or practice that is open.

@@ -1,6 +1,7 @@
 //! What all destinations have in common: the header with its dialogs, the shortcuts, and the widgets.
 
 pub(crate) mod dates;
+mod destinations;
 pub(crate) mod form;
 pub(crate) mod header;
 pub(crate) mod help;

@@ -49,6 +49,13 @@ fn use_is_asked() -> bool {
     *is_asked
 }
 
+/// The two keys that stay in sight beside the timeline when the others have faded.
+pub(crate) fn key_reminder() -> Html {
+    html! {
+        <p class="key-reminder">{ key_hint(&["→"], quick_actions::step()) }{ key_hint(&["?"], quick_actions::more()) }</p>
+    }
+}
+
 /// The line with the presenter's keys. They fade, unless they are asked for or the lecturer needs one to begin or to get back.
 #[component]
 pub(crate) fn KeyLine() -> Html {
@@ -71,9 +78,7 @@ pub(crate) fn KeyLine() -> Html {
     let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
     let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());
     let part = use_view(|view| view.followed_plan().map(|plan| plan.place.part));
-    let is_unfinished = use_view(View::can_skip);
     let is_needed = prompt.is_some()
-        || is_unfinished && !playing && !has_lesson
         || is_improvising
         || part == Some(0)
         || (!has_lesson && !hides_run && (is_fresh || paused.is_some()));

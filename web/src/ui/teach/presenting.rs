@@ -23,7 +23,7 @@ use crate::ui::learn::lessons::LessonQuestion;
 use crate::ui::shared::notice::NoticePlace;
 use crate::ui::shared::widgets::{Button, Weight, key_button, phrase_html, use_lost_focus};
 use crate::ui::teach::class::{Vote, is_voting};
-use crate::ui::teach::presenter_keys::KeyLine;
+use crate::ui::teach::presenter_keys::{KeyLine, key_reminder};
 use crate::ui::teach::slide::Slide;
 
 #[component]
@@ -86,7 +86,7 @@ pub(crate) fn Presenting() -> Html {
                 if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
                 <UndoButtons />
                 // The keys of a lesson have this button among them.
-                if keeps_rule_line { <WhyButton /> }
+                if keeps_rule_line { { key_reminder() }<WhyButton /> }
                 <ThinTimeline />
             </>
         }

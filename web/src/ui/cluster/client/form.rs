@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_world::SystemKind;
-use icondata_lu::LuX;
+use icondata_lu::{LuTrash2, LuX};
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -76,6 +76,19 @@ fn button(offer: &Offer) -> Html {
             { &offer.label }
             if let Some(hint) = offer.hint { { " " }<small>{ hint }</small> }
         </button>
+    }
+}
+
+/// In the panel, where the labels of four buttons have no room in one row, the one that deletes has only an icon.
+fn delete_button(offer: &Offer) -> Html {
+    let name = offer.request.name();
+    let title = offer
+        .line
+        .as_ref()
+        .map(|line| format!("{}: {line}", offer.label));
+    html! {
+        <button type="button" class="with-icon" {name} data-testid={name} aria-label={offer.label.clone()} {title}
+            aria-disabled={offer.line.is_none().to_string()}>{ icon(LuTrash2) }</button>
     }
 }
 
@@ -250,6 +263,10 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
             .collect::<Html>()
     };
     let reads = buttons(&[KeyRequest::Read, KeyRequest::ReadOwnCopy].map(Request::OfKey));
+    let delete = all
+        .iter()
+        .find(|offer| offer.request == Request::OfKey(KeyRequest::Delete))
+        .map(if is_prompt { button } else { delete_button });
     let options = nodes.into_iter().map(|(number, name)| html! { <option key={number} value={number.to_string()}>{ name }</option> });
     html! {
         <div class={classes!("client-form", if is_prompt { "view-prompt" } else { "in-panel" })} data-testid="ask" ref={form} role="group"
@@ -262,7 +279,7 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
             <div class="client-buttons">
                 { buttons(&[Request::Write, Request::WriteInSteps]) }
                 if is_prompt { { reads } } else { <Dropdown test_id="ask-reads" label={ask::reads()}>{ reads }</Dropdown> }
-                { buttons(&[Request::OfKey(KeyRequest::Delete)]) }
+                { delete }
                 if is_prompt {
                     <button type="button" name="close" data-testid="ask-close" aria-label={texts::lecture::close()}>{ icon(LuX) }</button>
                 }

@@ -10,7 +10,7 @@ use crate::session::{ChangeCommand, Insight, use_store, use_view};
 use crate::texts::{self, Voice, story_lines};
 use crate::ui::cluster::menu::message_card;
 use crate::ui::cluster::rules::{Explained, deciding_rule, plain_rule};
-use crate::ui::shared::widgets::{PtrEq, icon};
+use crate::ui::shared::widgets::{Button, PtrEq, Weight};
 
 use super::story::StorySoFar;
 
@@ -79,13 +79,12 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
         <>
             <div class="parts"><StorySoFar story={props.story.clone()} is_current={insight.is_some()} {rule} />{ details }</div>
             <div class="panel-links">
-                if props.insight.is_some() {
-                    <button type="button" class="variables with-icon" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}
-                        title={if has_rules { story_lines::variables() } else { story_lines::only_message() }}>
-                        { story_lines::details() }{ icon(if *is_open { LuChevronUp } else { LuChevronDown }) }
-                    </button>
-                }
                 { props.link.clone() }
+                if props.insight.is_some() {
+                    <Button test_id="variables" class="variables" label={story_lines::details()} weight={Weight::Quiet}
+                        title={if has_rules { story_lines::variables() } else { story_lines::only_message() }}
+                        icon={if *is_open { LuChevronUp } else { LuChevronDown }} is_expanded={*is_open} {onclick} />
+                }
             </div>
         </>
     }

@@ -59,11 +59,8 @@ pub(crate) fn Playback() -> Html {
     });
     let is_desk = browser::use_desk();
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
-    let is_untouched =
-        use_view(|view| view.playing && view.throttled.actions == view.throttled.prepared);
     html! {
-        <section
-            class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))}
+        <section class={classes!("card", "playback", (is_scripted && !is_open).then_some("folded"))}
             aria-label={texts::playback::label()}>
             <Conflict />
             <Story />
@@ -90,8 +87,8 @@ fn Pace() -> Html {
     let store = use_store();
     let (speed, chosen) = use_view(|view| (view.speed, view.step_kind));
     let sizes = KINDS.map(|kind| html! {
-        <Button test_id={format!("step-by-{kind:?}").to_lowercase()} label={words::playback::step_name(kind)} is_pressed={kind == chosen}
-            onclick={store.on_click(SessionCommand::SetStepKind(kind))} />
+        <Button test_id={format!("step-by-{kind:?}").to_lowercase()} class="toggle" label={words::playback::step_name(kind)}
+            is_pressed={kind == chosen} onclick={store.on_click(SessionCommand::SetStepKind(kind))} />
     });
     let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));
     let oninput = Callback::from(move |event: InputEvent| {
@@ -198,6 +195,6 @@ pub(crate) fn RoutineSwitch() -> Html {
     let shows_all = use_view(|view| view.shows_all);
     let onclick = use_store().on_click(SessionCommand::ToggleRoutineMessages);
     html! {
-        <Button test_id="show-messages" label={texts::playback::routine()} is_pressed={shows_all} {onclick} />
+        <Button test_id="show-messages" class="toggle" label={texts::playback::routine()} is_pressed={shows_all} {onclick} />
     }
 }

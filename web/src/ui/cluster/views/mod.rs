@@ -113,6 +113,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     // Nodes glide to their places, but not when the size of the view changes.
     let last_size = use_mut_ref(Size::default);
     let glides = last_size.replace(size) == size;
+    // While clients keep writing, each movement would be overtaken by the next.
+    let is_hurried = use_view(|view| view.playing && view.frame.workload.clients > 0);
     let store = use_store();
     let on_entry = use_callback(store.clone(), |entry: EntryId, own| {
         own.send(WhyCommand::Ask(entry.question()).into());
@@ -157,9 +159,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 <button type="button" class="explain-marks" data-testid="explain-marks"
                     title={texts::help::explain()} aria-label={texts::help::explain()}>{ icon(LuCircleHelp) }</button>
             }
-            <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
-                data-picture={shown.name()} ref={picture.clone()} {inert}
-                onpointerleave={on_point.reform(|_| None)}>
+            <div class={classes!("picture", (size != room).then_some("scaled-down"), is_hurried.then_some("hurried"))}
+                data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} onpointerleave={on_point.reform(|_| None)}>
                 if is_drawn && let Some(experiment) = chart {
                     <ExperimentChart {experiment} {size} />
                 } else if is_drawn && let Some(figure) = voted {

@@ -2,10 +2,12 @@
 
 use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
+use icondata_lu::LuChevronRight;
 use yew::prelude::*;
 
 use crate::model::{FuturesCommand, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
+use crate::ui::shared::widgets::icon;
 use crate::{browser, texts, words};
 
 use super::dialog::offers;
@@ -24,7 +26,7 @@ pub(crate) fn FirstQuestions() -> Html {
         html! {
             <button key={question.name()} type="button" data-testid={format!("offer-{}", question.name())}
                 onclick={store.on_click(SessionCommand::Arrange(Arrangement::Question(*question)))}>
-                { words::what_happens_if::label(*question, system) }
+                { words::what_happens_if::label(*question, system) }{ icon(LuChevronRight) }
             </button>
         }
     };
@@ -60,8 +62,8 @@ pub(crate) fn AllQuestions() -> Html {
     html! {
         <div class="all-questions" data-testid="questions">
             <button type="button" data-testid="more-questions" aria-haspopup="dialog" disabled={is_empty} onclick={show_all(&store)}>
-                { texts::what_happens_if::title() }
-                if let Some(question) = asked { { " " }<b>{ question }</b> }
+                <span>{ texts::what_happens_if::title() }if let Some(question) = asked { { " " }<b>{ question }</b> }</span>
+                { icon(LuChevronRight) }
             </button>
             if let Some(offer) = back {
                 <button type="button" class="futures-link" data-testid="futures-return" onclick={store.on_click(offer.clone())}>

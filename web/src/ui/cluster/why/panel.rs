@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_reasons::questions;
+use icondata_lu::LuChevronRight;
 use yew::prelude::*;
 
 use crate::session::{View, WhyCommand, use_store, use_view};
-use crate::ui::shared::widgets::phrase_html;
+use crate::ui::shared::widgets::{icon, phrase_html};
 use crate::{texts, words};
 
 const MAX_IN_PANEL: usize = 3;
@@ -29,7 +30,7 @@ pub(crate) fn WhyQuestions() -> Html {
         let is_asked = asked.as_ref() == Some(&answer.question);
         html! {
             <button type="button" aria-pressed={is_asked.to_string()} onclick={store.on_click(WhyCommand::Ask(answer.question.clone()))}>
-                <span>{ phrase_html(&words::why::title(answer)) }</span>
+                <span>{ phrase_html(&words::why::title(answer)) }</span>{ icon(LuChevronRight) }
             </button>
         }
     });

@@ -46,7 +46,8 @@ const NARROW_LOG_FONT_PX: f64 = 14.0;
 /// The largest height of a status label, as a part of the meter's height.
 const MAX_STATUS_SHARE: f64 = 0.56;
 
-/// The space between a log and its catalog in the smallest letters, with and without room for the catalog's title.
+/// The space between a log and its catalog in the smallest letters: with height to spare, with room for the catalog's title, and without.
+const ROOMY_GAP_EM: f64 = 1.7;
 const TITLED_GAP_EM: f64 = 1.2;
 const CATALOG_GAP_EM: f64 = 0.3;
 
@@ -198,6 +199,11 @@ impl Measures {
             _ => (column * MAX_RADIUS_ABOVE_SHARE).min(MAX_RADIUS_ABOVE_EM * unit),
         };
         let has_status = proportions.meter > STATUS_EM;
+        let catalog_gap_em = match has_status {
+            true if zoom > 1.0 && log_rows >= USUAL.log_rows => ROOMY_GAP_EM,
+            true => TITLED_GAP_EM,
+            false => CATALOG_GAP_EM,
+        };
         let least_message = if is_projector {
             MIN_PROJECTED_MESSAGE_EM * least
         } else {
@@ -226,12 +232,7 @@ impl Measures {
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
-            catalog_gap: unit
-                * if has_status {
-                    TITLED_GAP_EM
-                } else {
-                    CATALOG_GAP_EM
-                },
+            catalog_gap: unit * catalog_gap_em,
             footer_font: if is_projector { unit } else { small },
             catalog_rows,
             catalog_height: catalog_rows as f64 * catalog_pitch * unit,

@@ -1,6 +1,7 @@
 //! Where the wires and their messages are drawn. Everything is read from the coordinates in the picture.
 
 use glassraft_base::NodeId;
+use glassraft_explanation::story::Stage;
 use glassraft_run::{InFlightMessage, LinkOverride, News};
 use glassraft_world::{EventId, MessageKind, SystemKind};
 use scraper::ElementRef;
@@ -54,9 +55,22 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         let (id, packet) = sent(quiet, rendered)?;
         route(packet.from, packet.to, rendered)?;
         // A message with news may do without its label only if its receiver is down, or has given away the vote that it asks for.
+        // So may the news of a commit, as long as the step or the phase is that of its leader's majority.
         let receiver = &rendered.frame.nodes[packet.to.index()];
         let has_voted = receiver.term == u64::from(packet.term) && receiver.vote.is_some();
-        if receiver.role().is_none() || packet.kind == MessageKind::VoteRequest && has_voted {
+        let view = rendered.view;
+        let is_at_leader = view.stop().map_or_else(
+            || {
+                view.phase()
+                    .is_some_and(|phase| phase.stage == Stage::Majority)
+            },
+            |stop| stop.node() == packet.from,
+        );
+        let is_early = is_at_leader && rendered.frame.news(&packet) == Some(News::Commit);
+        if receiver.role().is_none()
+            || packet.kind == MessageKind::VoteRequest && has_voted
+            || is_early
+        {
             drawn.push(id);
         }
     }

@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_explanation::stop::Highlight;
+use glassraft_explanation::story::Stage;
 use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 
@@ -34,8 +36,8 @@ pub(super) struct MovingMessage {
     pub(super) lost: Option<LossReason>,
     /// Whether the message has reached a paused node, and waits for it to resume.
     pub(super) is_waiting: bool,
-    /// Whether the message no longer matters, and is not what the shown step has sent either.
-    pub(super) is_moot: bool,
+    /// Whether the message would distract from the shown step, because it no longer matters or does not matter yet.
+    pub(super) is_aside: bool,
 }
 
 impl MovingMessage {
@@ -49,7 +51,7 @@ impl MovingMessage {
             flag: None,
             lost: None,
             is_waiting: false,
-            is_moot: false,
+            is_aside: false,
         }
     }
 
@@ -108,7 +110,7 @@ pub(super) fn moving(
             flag: MessageFlag::of(&view.frame, flight),
             lost: None,
             is_waiting: waits(view, flight),
-            is_moot: is_moot(view, flight),
+            is_aside: is_moot(view, flight) || is_early_commit(view, &flight.packet),
         })
         .filter(|message| {
             if message.is_waiting {
@@ -140,7 +142,7 @@ pub(super) fn moving(
         flag: None,
         lost: Some(loss.reason),
         is_waiting: false,
-        is_moot: false,
+        is_aside: false,
     });
     flights.chain(lost).take(MAX_DRAWN).collect()
 }
@@ -205,6 +207,19 @@ fn is_moot(view: &View, flight: &InFlightMessage) -> bool {
             .is_some_and(|stop| stop.events.contains(&flight.sent.0))
     };
     (is_too_late || is_taken || is_down(view, packet.to)) && !is_just_sent()
+}
+
+/// Whether a message only tells a follower of a commit, while the caption is still about the leader's count of acknowledgements.
+fn is_early_commit(view: &View, packet: &Packet) -> bool {
+    let is_counting = match view.stop() {
+        Some(stop) => {
+            stop.node() == packet.from && matches!(stop.highlights[0], Highlight::Counted(_))
+        }
+        None => view
+            .phase()
+            .is_some_and(|phase| phase.stage == Stage::Majority),
+    };
+    is_counting && view.frame.news(packet) == Some(News::Commit)
 }
 
 /// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.

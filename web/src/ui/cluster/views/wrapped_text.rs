@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::texts::unbreakable;
 use crate::ui::shared::widgets::px;
 
-use super::text_width::bold_em;
+use super::text_width::{bold_em, text_em};
 
 /// The distance between two lines, in em.
 pub(super) const LEADING: f64 = 1.2;
@@ -42,15 +42,48 @@ pub(super) fn paragraph(lines: &[String], (x, top): (f64, f64), font: f64) -> Ht
     html! { <text class="remark" font-size={px(font)}>{ for placed }</text> }
 }
 
-/// One line around a point. It is condensed if it is wider than `room`.
+/// One line around a point, which may be bold. It is condensed if it is wider than `room`.
 pub(super) fn line(
+    class: &'static str,
+    text: &str,
+    middle: (f64, f64),
+    font: f64,
+    room: f64,
+) -> Html {
+    fitted(
+        class,
+        text,
+        middle,
+        font,
+        (bold_em(text) * font > room).then_some(room),
+    )
+}
+
+/// Like [`line()`], for a text that is never bold. Taken for a bold one, it could be stretched to fill its room.
+pub(super) fn plain_line(
+    class: &'static str,
+    text: &str,
+    middle: (f64, f64),
+    font: f64,
+    room: f64,
+) -> Html {
+    fitted(
+        class,
+        text,
+        middle,
+        font,
+        (text_em(text) * font > room).then_some(room),
+    )
+}
+
+fn fitted(
     class: &'static str,
     text: &str,
     (x, y): (f64, f64),
     font: f64,
-    room: f64,
+    width: Option<f64>,
 ) -> Html {
-    let length = (bold_em(text) * font > room).then(|| px(room.max(1.0)));
+    let length = width.map(|own| px(own.max(1.0)));
     html! {
         <text {class} x={px(x)} y={px(y)} dy="0.35em" font-size={px(font)} textLength={length} lengthAdjust="spacingAndGlyphs">
             { text }

@@ -90,6 +90,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     // A majority alone commits no entry of an older term (Raft §5.4.2), so the meter says if it counts one.
     let term = (entry.term() < leader.term)
         .then(|| words::views::of_term(view.voice, system, entry.term()));
+    let is_older = term.is_some();
     let title = vec![Part::Text(
         format!("{name}{}", term.unwrap_or_default()),
         "name",
@@ -113,9 +114,11 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     let numbered = boxes_with_tally(&meter.configuration, &meter.nodes, &|tally| {
         format!("#{}: {}", meter.index, briefly(tally))
     });
-    let mut forms = vec![[&full[..], &title, &committed].concat()];
     // A joint configuration has two tallies, so the entry is named once in a line of its own rather than in each tally.
     let is_joint = !meter.configuration.outgoing.is_empty();
+    // Two lines are calmer than three, which only these cases need.
+    let mut forms =
+        Vec::from_iter((is_joint || is_older).then(|| [&full[..], &title, &committed].concat()));
     forms.extend((meter.is_green && !is_joint).then(|| [&named[..], &committed].concat()));
     forms.push([&full[..], &title].concat());
     if is_joint {

@@ -156,9 +156,14 @@ fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) 
         let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
         let font = fitting_font(width_em, place.width, (least, largest))?;
         let y = place.y + place.height * 0.58;
+        // The two texts meet in one place, so that the space between them does not depend on the font.
+        let (x, anchor) = match verdict {
+            Some(_) => (place.x + bold_em(count) * font, Some("before-verdict")),
+            None => (place.x, None),
+        };
         Some(html! {
             <>
-                <text class="name" x={px(place.x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ count }</text>
+                <text class={classes!("name", anchor)} x={px(x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ count }</text>
                 if let Some(verdict) = verdict {
                     <text x={px(place.x + indent_em * font)} y={px(y)} dy="0.35em" font-size={px(font)}>{ verdict }</text>
                 }

@@ -11,7 +11,7 @@ use crate::session::{SessionCommand, Store, WhyCommand, use_store};
 use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::message_button::on_activation;
 use crate::ui::cluster::views::text_width::bold_em;
-use crate::ui::cluster::views::wrapped_text::{LEADING, line};
+use crate::ui::cluster::views::wrapped_text::{LEADING, line, plain_line};
 use crate::ui::cluster::why::mark_class;
 use crate::ui::shared::widgets::px;
 
@@ -97,7 +97,7 @@ fn repair_button(node: NodeId, text: &str, room: Area, font: f64, repair: Callba
         <g class="repair" role="button" tabindex="0" data-testid={format!("repair-{}", node.number())}
             onclick={repair.reform(|_: MouseEvent| ())} onkeydown={on_activation(repair)}>
             <rect x={px(x - width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx="7" />
-            { line("repair-label", text, (x, top + height / 2.0), font, width - BUTTON_PADDING_EM * font) }
+            { plain_line("repair-label", text, (x, top + height / 2.0), font, width - BUTTON_PADDING_EM * font) }
         </g>
     }
 }

@@ -143,7 +143,7 @@ fn place_arrows<'a>(wiring: &'a Wiring, travellers: &'a [Vec<Traveller>]) -> Vec
     arrows
 }
 
-/// The quiet messages, which are plain heartbeats and those that no longer matter, and the messages that get a label.
+/// The quiet messages, which are plain heartbeats and those that do not matter now, and the messages that get a label.
 #[hook]
 fn use_messages(
     layout: &Rc<Layout>,
@@ -161,7 +161,7 @@ fn use_messages(
             let is_plain = view.setup.system_kind().is_heartbeat(&message.packet)
                 && !message.is_notable()
                 && message.lost.is_none();
-            is_plain || message.is_moot && !message.is_tampered_with() && !message.is_waiting
+            is_plain || message.is_aside && !message.is_tampered_with() && !message.is_waiting
         };
         let (mut quiet, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_quiet);
         // Heartbeats would give away who leads.

@@ -562,6 +562,31 @@ fn a_step_stays_if_no_such_event_follows() -> Result<()> {
     })
 }
 
+/// In the past, the bar offers the way back to the present, which takes room from the timeline.
+#[test]
+fn the_timeline_stays_in_its_place_while_it_is_dragged() -> Result<()> {
+    with_page("scrub-in-place", "", |page| {
+        page.leader_after(0)?;
+        pause(page)?;
+        let timeline = "[data-testid=timeline]";
+        let place =
+            format!("JSON.stringify(document.querySelector('{timeline}').getBoundingClientRect())");
+        let before = page.session().eval(&place)?;
+        let newest = page.event()?;
+        point(page, "mousePressed", timeline)?;
+        point(page, "mouseMoved", "[data-testid=ribbon] .leaderless")?;
+        wait_until_event(page, &format!("< {newest}"))?;
+        page.two_frames()?;
+        ensure!(page.session().eval(&place)? == before, "it has moved");
+        point(page, "mouseReleased", timeline)?;
+        page.wait_for(
+            "the way back",
+            "!!document.querySelector('[data-testid=to-live]')",
+        )
+        .map(drop)
+    })
+}
+
 #[test]
 fn a_click_on_a_mark_goes_to_its_event() -> Result<()> {
     with_page("marks", START, |page| {

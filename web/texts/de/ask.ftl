@@ -61,6 +61,9 @@ replace = Ersetzen
 # in-steps = Write in steps
 in-steps = Schrittweise schreiben
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = Zum Löschen braucht es einen vorhandenen Schlüssel und einen laufenden Knoten.
+
 # reads = Read
 reads = Lesen
 

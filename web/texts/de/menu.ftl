@@ -76,8 +76,8 @@ pause-clients = Clients pausieren
 # resume-clients = Resume clients
 resume-clients = Clients fortsetzen
 
-# start-election = Time out and start an election
-start-election = Timeout auslösen, Wahl beginnen
+# start-election = Time out
+start-election = Timeout auslösen
 
 # take-leadership = Take over as leader
 take-leadership = Führung übernehmen

@@ -28,6 +28,7 @@ any-node = any node
 add = Add
 replace = Replace
 in-steps = Write in steps
+cannot-delete = To delete, type a key that exists, and choose a node that runs.
 reads = Read
 
 needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.

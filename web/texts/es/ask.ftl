@@ -61,6 +61,9 @@ replace = Sustituir
 # in-steps = Write in steps
 in-steps = Escribir por pasos
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = Para eliminar, escribe una clave que exista y elige un nodo en marcha.
+
 # reads = Read
 reads = Leer
 

@@ -76,8 +76,8 @@ pause-clients = Pausar clientes
 # resume-clients = Resume clients
 resume-clients = Reanudar clientes
 
-# start-election = Time out and start an election
-start-election = Agotar el timeout e iniciar elección
+# start-election = Time out
+start-election = Agotar el timeout
 
 # take-leadership = Take over as leader
 take-leadership = Asumir el liderazgo

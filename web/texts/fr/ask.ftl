@@ -61,6 +61,9 @@ replace = Remplacer
 # in-steps = Write in steps
 in-steps = Écrire pas à pas
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = Pour supprimer, saisissez une clé existante et choisissez un nœud en marche.
+
 # reads = Read
 reads = Lire
 

@@ -76,8 +76,8 @@ pause-clients = Suspendre les clients
 # resume-clients = Resume clients
 resume-clients = Relancer les clients
 
-# start-election = Time out and start an election
-start-election = Faire expirer le délai d’élection
+# start-election = Time out
+start-election = Faire expirer le délai
 
 # take-leadership = Take over as leader
 take-leadership = Prendre la main

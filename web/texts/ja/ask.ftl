@@ -61,6 +61,9 @@ replace = 置換
 # in-steps = Write in steps
 in-steps = 1歩ずつ書き込む
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = 削除するには、存在するキーを入力し、稼働中のノードを選んでください。
+
 # reads = Read
 reads = 読む
 

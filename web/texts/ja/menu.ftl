@@ -76,8 +76,8 @@ pause-clients = クライアントを一時停止
 # resume-clients = Resume clients
 resume-clients = クライアントを再開
 
-# start-election = Time out and start an election
-start-election = タイムアウトさせて選挙を開始
+# start-election = Time out
+start-election = タイムアウトさせる
 
 # take-leadership = Take over as leader
 take-leadership = リーダーを引き継ぐ

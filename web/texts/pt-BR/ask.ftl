@@ -61,6 +61,9 @@ replace = Substituir
 # in-steps = Write in steps
 in-steps = Escrever por passos
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = Para excluir, digite uma chave existente e escolha um nó em execução.
+
 # reads = Read
 reads = Ler
 

@@ -76,8 +76,8 @@ pause-clients = Pausar os clientes
 # resume-clients = Resume clients
 resume-clients = Retomar os clientes
 
-# start-election = Time out and start an election
-start-election = Esgotar o timeout e iniciar eleição
+# start-election = Time out
+start-election = Esgotar o timeout
 
 # take-leadership = Take over as leader
 take-leadership = Assumir a liderança

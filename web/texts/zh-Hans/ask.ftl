@@ -61,6 +61,9 @@ replace = 替换
 # in-steps = Write in steps
 in-steps = 逐步写入
 
+# cannot-delete = To delete, type a key that exists, and choose a node that runs.
+cannot-delete = 要删除，请输入已存在的键，并选择正在运行的节点。
+
 # reads = Read
 reads = 读取
 

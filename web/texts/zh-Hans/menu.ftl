@@ -76,8 +76,8 @@ pause-clients = 暂停客户端
 # resume-clients = Resume clients
 resume-clients = 恢复客户端
 
-# start-election = Time out and start an election
-start-election = 立即超时并发起选举
+# start-election = Time out
+start-election = 立即超时
 
 # take-leadership = Take over as leader
 take-leadership = 接任领导者

@@ -82,10 +82,10 @@ fn button(offer: &Offer) -> Html {
 /// In the panel, where the labels of four buttons have no room in one row, the one that deletes has only an icon.
 fn delete_button(offer: &Offer) -> Html {
     let name = offer.request.name();
-    let title = offer
-        .line
-        .as_ref()
-        .map(|line| format!("{}: {line}", offer.label));
+    let title = offer.line.as_ref().map_or_else(
+        || ask::cannot_delete().to_owned(),
+        |line| format!("{}: {line}", offer.label),
+    );
     html! {
         <button type="button" class="with-icon" {name} data-testid={name} aria-label={offer.label.clone()} {title}
             aria-disabled={offer.line.is_none().to_string()}>{ icon(LuTrash2) }</button>

@@ -49,7 +49,10 @@ pub(crate) fn Explain() -> Html {
                     <div class="welcome" data-testid="welcome">
                         if has_copies { <h2>{ texts::panel::welcome_title() }</h2> }
                         <p>{ if has_terms { terms_html(&welcome) } else { welcome.into() } }</p>
-                        <p class="hint">if has_copies { { texts::quick_actions::note() }{ " " } }{ texts::help::hint() }</p>
+                        <p class="hint">
+                            if has_copies { <span class="drag-hint">{ texts::quick_actions::note() }{ " " }</span> }
+                            { texts::help::hint() }
+                        </p>
                     </div>
                     <FirstQuestions />
                 </div>

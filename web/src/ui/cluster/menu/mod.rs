@@ -18,7 +18,7 @@ pub(crate) use selection::use_selection;
 use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use gloo::utils::document;
-use icondata_lu::{LuChevronDown, LuX};
+use icondata_lu::{LuChevronDown, LuChevronRight, LuX};
 use yew::prelude::*;
 
 use crate::browser::{self, release_focus};
@@ -97,9 +97,11 @@ fn Contents(props: &MenuProps) -> Html {
         let current = possible.iter().find(|other| other.action == item.action);
         let onclick = current.map(|own| on_choice(&store, own.choice.clone(), &props.on_change));
         let id = format!("menu-{}", item.action.test_id());
+        let section = Section::of(target, item.action);
+        let leads_on = section != Section::Common && section.title().is_none();
         html! {
             <Button key={id.clone()} test_id={id.clone()} label={words::menu::item(item.action)} is_idle={current.is_none()}
-                onclick={onclick.unwrap_or_default()} />
+                icon={leads_on.then_some(LuChevronRight)} onclick={onclick.unwrap_or_default()} />
         }
     };
     let sections = Section::ALL.map(|section| {

@@ -8,13 +8,16 @@ use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{outcomes, panel, playback, scenes};
 use crate::ui::shared::widgets::{Button, Weight, icon_and_label};
 
+use super::held::{HeldProps, use_held};
+
 /// In a paused run, the dark button is the one that leads on: *Next step* within a story, and *Play* at its end.
 #[component]
-pub(super) fn Buttons() -> Html {
+pub(super) fn Buttons(props: &HeldProps) -> Html {
     let store = use_store();
     let (playing, _) = use_view(|view| (view.playing, view.language));
     let can_skip = use_view(View::can_skip);
-    let has_outcomes = use_view(|view| view.has_outcomes() && !view.is_untouched());
+    let is_skippable = use_view(|view| view.has_outcomes() && !view.is_untouched());
+    let has_outcomes = use_held(is_skippable, props.is_held);
     let is_at_end = use_view(View::is_at_end_of_story);
     // The panel of a lesson, of a task and of a new run has a dark button of its own.
     let leads_on = use_view(|view| {

@@ -2,6 +2,7 @@
 
 mod buttons;
 mod conflict;
+mod held;
 mod labels;
 mod moments;
 mod no_return;
@@ -32,6 +33,7 @@ use crate::{browser, words};
 
 use buttons::Buttons;
 use conflict::Conflict;
+use held::{HeldProps, use_held};
 use requests::Requests;
 use timeline::Timeline;
 use violation_chart::Story;
@@ -59,17 +61,19 @@ pub(crate) fn Playback() -> Html {
     });
     let is_desk = browser::use_desk();
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
+    let is_scrubbing = use_state_eq(|| false);
+    let on_scrub = use_callback(is_scrubbing.setter(), |is_down, set| set.set(is_down));
     html! {
         <section class={classes!("card", "playback", (is_scripted && !is_open).then_some("folded"))}
             aria-label={texts::playback::label()}>
             <Conflict />
             <Story />
-            <Buttons />
+            <Buttons is_held={*is_scrubbing} />
             <div class="past">
-                <Timeline />
+                <Timeline {on_scrub} />
                 <Requests />
             </div>
-            <Place />
+            <Place is_held={*is_scrubbing} />
             if is_desk && !has_lesson { <UndoButtons /> }
             <Pace />
             <WhyButton />
@@ -120,10 +124,11 @@ fn Pace() -> Html {
 /// Where the user is, if that is not the newest moment of the only branch: the menu of branches,
 /// and the way back to the newest moment. During background work, the button that cancels it.
 #[component]
-fn Place() -> Html {
+fn Place(props: &HeldProps) -> Html {
     let store = use_store();
     let (branches, active, _) = use_branches();
-    let (busy, live) = use_view(|view| (view.busy, view.live));
+    let state = use_view(|view| (view.busy, view.live));
+    let (busy, live) = use_held(state, props.is_held);
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());
     let ids: Vec<BranchId> = branches.iter().map(|branch| branch.id).collect();
     let on_choose = store.on(move |index: usize| SessionCommand::SwitchBranch(ids[index]));

@@ -85,8 +85,14 @@ pub(super) fn use_times() -> (Micros, Micros, Micros) {
     (view.now, view.window_start, view.end)
 }
 
+#[derive(PartialEq, Properties)]
+pub(super) struct TimelineProps {
+    /// Called with `true` when a pointer goes down on the timeline, and with `false` when it lets go.
+    pub(super) on_scrub: Callback<bool>,
+}
+
 #[component]
-pub(super) fn Timeline() -> Html {
+pub(super) fn Timeline(props: &TimelineProps) -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
     let scene = use_view(|view| view.throttled.lesson.clone());
@@ -100,7 +106,7 @@ pub(super) fn Timeline() -> Html {
         system,
         font: 13.0,
     });
-    let scrub = use_scrubbing(&place, scale);
+    let scrub = use_scrubbing(&place, scale, &props.on_scrub);
     let x = |at: Micros| scale.length(at.saturating_sub(start));
     let y = (size.height * 0.52).round();
     let head = x(now).min(scale.width);
@@ -145,7 +151,7 @@ pub(super) fn Timeline() -> Html {
             aria-label={texts::playback::timeline()} aria-valuemin="0" aria-valuemax={(end / 100_000).to_string()}
             aria-valuenow={(now / 100_000).to_string()} aria-valuetext={texts::views::time(seconds(now, 3)).text()}
             onpointerdown={scrub.down} onpointermove={scrub.moved} onpointerup={scrub.up}
-            onpointercancel={scrub.cancel} onkeydown={scrub.key}>
+            onpointercancel={scrub.cancel} onlostpointercapture={props.on_scrub.reform(|_| false)} onkeydown={scrub.key}>
             if size.width > 80.0 {
                 <svg width={px(size.width)} height={px(size.height)} aria-hidden="true">
                     <g transform={format!("translate({SIDE_PX:.1} 0)")}>
@@ -229,7 +235,7 @@ const KEY_US: Micros = 100_000;
 const PAGE_US: Micros = 2_000_000;
 
 #[hook]
-fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
+fn use_scrubbing(place: &NodeRef, scale: Scale, on_scrub: &Callback<bool>) -> Scrubbing {
     let store = use_store();
     let press = use_mut_ref(|| None::<Press>);
     let time_at = {
@@ -255,10 +261,12 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
         let press = press.clone();
         let store = store.clone();
         let place = place.clone();
+        let on_scrub = on_scrub.clone();
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
                 return;
             }
+            on_scrub.emit(true);
             if let Some(element) = place.cast::<Element>() {
                 // If this fails, the drag ends at the edge of the timeline.
                 let _refused = element.set_pointer_capture(event.pointer_id());

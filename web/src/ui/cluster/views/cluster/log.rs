@@ -151,9 +151,11 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
 /// A copy of an entry, which slides into an area from this far above it. The style sheet moves it by one unit, which is scaled to that
 /// distance.
 pub(super) fn sliding_copy(area: Area, distance: f64) -> Html {
+    let radius = area.height / 5.0;
     html! {
         <g transform={format!("translate({:.1} {:.1}) scale(1 {distance:.1})", area.x, area.y)}>
-            <rect class="arriving" width={px(area.width)} height={format!("{:.3}", area.height / distance)} />
+            <rect class="arriving" width={px(area.width)} height={format!("{:.3}", area.height / distance)} rx={px(radius)}
+                ry={format!("{:.3}", radius / distance)} />
         </g>
     }
 }

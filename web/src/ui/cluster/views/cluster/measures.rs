@@ -48,7 +48,7 @@ const MAX_STATUS_SHARE: f64 = 0.56;
 
 /// The space between a log and its catalog in the smallest letters: with height to spare, with room for the catalog's title, and without.
 const ROOMY_GAP_EM: f64 = 1.7;
-const TITLED_GAP_EM: f64 = 1.2;
+const TITLED_GAP_EM: f64 = 1.4;
 const CATALOG_GAP_EM: f64 = 0.3;
 
 /// The height of the line below the catalogs, as a multiple of its font size.
@@ -75,6 +75,7 @@ const MIN_PROJECTED_MESSAGE_EM: f64 = 1.125;
 /// The height of a message, and the distance between two lanes, as multiples of a message's font size.
 const MESSAGE_HEIGHT_EM: f64 = 1.22;
 const LANE_PITCH_EM: f64 = 1.34;
+const ROOMY_LANE_PITCH_EM: f64 = 1.6;
 
 /// The height that the band has for arrowheads below its lowest lane, as a multiple of a message's font size.
 const BAND_FOOT_EM: f64 = 0.45;
@@ -137,6 +138,8 @@ pub(super) struct Measures {
     /// The distance from one row of a log to the next.
     pub(super) pitch: f64,
     pub(super) log_height: f64,
+    /// The distance between two lanes, as a multiple of a message's font size.
+    lane_em: f64,
     /// The space between a log and its catalog.
     pub(super) catalog_gap: f64,
     /// The font size of the line below the catalogs.
@@ -199,8 +202,9 @@ impl Measures {
             _ => (column * MAX_RADIUS_ABOVE_SHARE).min(MAX_RADIUS_ABOVE_EM * unit),
         };
         let has_status = proportions.meter > STATUS_EM;
+        let is_roomy = zoom > 1.0 && log_rows >= USUAL.log_rows;
         let catalog_gap_em = match has_status {
-            true if zoom > 1.0 && log_rows >= USUAL.log_rows => ROOMY_GAP_EM,
+            true if is_roomy => ROOMY_GAP_EM,
             true => TITLED_GAP_EM,
             false => CATALOG_GAP_EM,
         };
@@ -221,6 +225,11 @@ impl Measures {
             detail: small.min(column / COLUMN_IN_DETAIL_FONTS).max(least),
             message: (log * MESSAGE_FONT_SHARE).max(least_message),
             lanes: proportions.lanes,
+            lane_em: if is_roomy {
+                ROOMY_LANE_PITCH_EM
+            } else {
+                LANE_PITCH_EM
+            },
             details,
             radius: (proportions.radius * unit).min(largest_radius),
             meter: proportions.meter * unit,
@@ -284,7 +293,7 @@ impl Measures {
     }
 
     pub(super) fn lane_pitch(&self) -> f64 {
-        self.message * LANE_PITCH_EM
+        self.message * self.lane_em
     }
 
     /// The distance from the top of the cards to the middle of the lowest lane.

@@ -152,13 +152,13 @@ fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) 
         .min(place.height * LETTERS_IN_ROW)
         .max(least);
     forms.into_iter().find_map(|(count, verdict)| {
-        let indent_em = bold_em(count) + 0.6;
-        let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
+        let indent_em = text_em(count) + 0.6;
+        let width_em = verdict.map_or(text_em(count), |said| indent_em + bold_em(said));
         let font = fitting_font(width_em, place.width, (least, largest))?;
         let y = place.y + place.height * 0.58;
         // The two texts meet in one place, so that the space between them does not depend on the font.
         let (x, anchor) = match verdict {
-            Some(_) => (place.x + bold_em(count) * font, Some("before-verdict")),
+            Some(_) => (place.x + text_em(count) * font, Some("before-verdict")),
             None => (place.x, None),
         };
         Some(html! {

@@ -38,7 +38,7 @@ const MARK_INSET_PX: f64 = 6.0;
 const GAP_PX: f64 = 3.0;
 
 /// The space between the boxes and the first card, on a wide view and on a phone.
-const MARGIN_PX: (f64, f64) = (8.0, 1.0);
+const MARGIN_PX: (f64, f64) = (12.0, 1.0);
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ClientsProps {

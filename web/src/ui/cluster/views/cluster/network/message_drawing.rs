@@ -161,7 +161,10 @@ fn ArrowButton(props: &ArrowButtonProps) -> Html {
     button.draw(name, class, is_paused, content)
 }
 
-/// A heartbeat, its reply or a message that no longer matters, as a small arrowhead that follows the whole wire. It passes beneath the
+/// The part of a wire at each end that a message without a label leaves to the arrowheads of those with one.
+const ASIDE_MARGIN: f64 = 0.3;
+
+/// A heartbeat, its reply or a message that does not matter now, as a small arrowhead that follows the whole wire. It passes beneath the
 /// other messages.
 pub(super) fn quiet_message(
     message: &MovingMessage,
@@ -170,7 +173,8 @@ pub(super) fn quiet_message(
     font: f64,
     controls: &Controls,
 ) -> Html {
-    let part = message.fraction();
+    let margin = if message.is_aside { ASIDE_MARGIN } else { 0.0 };
+    let part = margin + (1.0 - 2.0 * margin) * message.fraction();
     let (point, angle) = route.at(if is_outward { part } else { 1.0 - part });
     let heading = if is_outward { angle } else { angle + 180.0 };
     let button = MessageButton::new(

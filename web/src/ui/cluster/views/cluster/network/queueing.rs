@@ -20,6 +20,10 @@ const MAX_CROWDED_SIGN_SHARE: f64 = 0.17;
 /// The length that a sign leaves to the messages, in em. A cut leaves it on each of its sides.
 const MIN_SIDE_EM: f64 = 3.0;
 
+/// How far a message keeps from the ends of its stretch, where the wires of a hub come together: in em, and at most as a part of the way.
+const END_MARGIN_EM: f64 = 2.5;
+const MAX_MARGIN_SHARE: f64 = 0.25;
+
 /// The messages on one wire.
 #[derive(Clone, Copy)]
 pub(super) struct Traffic<'a> {
@@ -163,7 +167,8 @@ impl Marks {
         for arrow in arrows.iter_mut() {
             let room = room_of(arrow);
             let slack = room.right - room.left - arrow.area.width;
-            arrow.area.x = room.left + slack * arrow.part_from_left();
+            let margin = (END_MARGIN_EM * self.font).min(slack.max(0.0) * MAX_MARGIN_SHARE);
+            arrow.area.x = room.left + margin + (slack - 2.0 * margin) * arrow.part_from_left();
         }
         // A cut divides the arrows into two queues.
         arrows.sort_by(|one, other| room_of(one).left.total_cmp(&room_of(other).left));

@@ -17,11 +17,14 @@ use super::wires::Wire;
 /// The least distance between two lanes, as a part of the usual one. A message then still leaves the neighbouring wires free.
 const MIN_PITCH_SHARE: f64 = 0.6;
 
+/// The largest distance between two lanes, as a multiple of the usual one. Few wires keep apart in a band that has room for more.
+const MAX_PITCH_FACTOR: f64 = 1.4;
+
 /// The least distance between two shared lanes.
 const MIN_SHARED_PITCH_PX: f64 = 3.0;
 
 /// The largest distance between two wires at a card, as a multiple of a message's font size.
-const PORT_SPACING_EM: f64 = 0.55;
+const PORT_SPACING_EM: f64 = 0.85;
 
 /// The space between a card's outermost wire and its edge.
 const CARD_MARGIN_PX: f64 = 8.0;
@@ -139,6 +142,8 @@ struct Lanes {
     skipped: usize,
     /// Whether every other lane of the band stays empty.
     are_spread: bool,
+    /// Whether each wire has a lane of its own.
+    are_separate: bool,
 }
 
 impl Lanes {
@@ -161,6 +166,11 @@ impl Lanes {
     /// The distance between two lanes at which all of them fit into the band.
     fn pitch(&self, layout: &Layout) -> f64 {
         let measures = &layout.measures;
+        if self.are_separate && self.count() < measures.lanes {
+            // One further lane is left to the clients' wire.
+            let factor = (measures.lanes - 1) as f64 / self.count().max(1) as f64;
+            return measures.lane_pitch() * factor.min(MAX_PITCH_FACTOR);
+        }
         if self.count() <= measures.lanes {
             return measures.lane_pitch();
         }
@@ -199,7 +209,10 @@ fn separate(layout: &Layout, wires: &[Wire]) -> Option<Routes> {
     };
     let mut order = Vec::from_iter(0..wires.len());
     order.sort_by_key(turn);
-    let mut lanes = Lanes::default();
+    let mut lanes = Lanes {
+        are_separate: true,
+        ..Lanes::default()
+    };
     let mut lane_of = vec![0; wires.len()];
     for place in order {
         let (start, end) = ends[place];

@@ -94,7 +94,7 @@ words = Weitere Begriffe
 # explain = Explain the picture
 explain = Das Bild erklären
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = Zeige auf einen Teil des Bildes, um seine Bedeutung zu erfahren, oder klick auf das Fragezeichen.
 
 # legend = Legend

@@ -25,13 +25,13 @@ heal = das Netzwerk repariert wird?
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = Timeouts, Latenz und Verlust wieder normal sind?
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = der Leader mitten in einem Write abstürzt?
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = das Netzwerk zerfällt und beide Seiten einen Write erhalten?
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = nach einem Absturz zwei Follower zugleich einen Timeout haben?
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = Das geht im jetzigen Zustand des Clusters nicht: { $reason }
 # new-size = Start a new cluster with this many nodes:
 new-size = Einen neuen Cluster mit so vielen Knoten starten:
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = der Primary mitten in einem Write abstürzt?
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

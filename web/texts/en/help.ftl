@@ -38,7 +38,7 @@ words = Other words
 
 # The card that explains a mark where it stands.
 explain = Explain the picture
-hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = Point at any mark to learn what it means, or click the question mark.
 legend = Legend
 lesson = Lesson: { $title }
 not-on-screen = It is not on the screen at the moment.

@@ -9,9 +9,9 @@ restart = every crashed node restarts?
 resume = every paused node resumes?
 heal = the network heals?
 usual-timing = timeouts, delay and loss return to normal?
-crash-mid-write = the leader crashes in the middle of a write?
-both-sides = the network splits, and both sides get a write?
-split-vote = two followers time out at once after a crash?
+crash-mid-write = the leader crashes during a write?
+both-sides = both sides of a partition get a write?
+split-vote = two followers time out at once?
 missed-writes = a follower misses 30 writes?
 crash-unsent = the leader crashes, and its last entry reaches no follower?
 crash-at-majority = the leader crashes just as a majority has stored a write?
@@ -45,6 +45,6 @@ refused = This does not work in the current state of the cluster: { $reason }
 
 # It is followed by a button for each size.
 new-size = Start a new cluster with this many nodes:
-primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = the primary crashes during a write?
 links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
 ask-of = Ask the same of

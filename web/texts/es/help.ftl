@@ -94,7 +94,7 @@ words = Otros términos
 # explain = Explain the picture
 explain = Explicar la imagen
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = Señala una parte de la imagen para saber qué significa, o haz clic en el signo de interrogación.
 
 # legend = Legend

@@ -25,13 +25,13 @@ heal = se repara la red?
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = los timeouts, la latencia y la pérdida vuelven a la normalidad?
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = el líder cae en mitad de una escritura?
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = la red se divide y ambos lados reciben una escritura?
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = tras una caída vence a la vez el timeout de dos seguidores?
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = Esto no funciona en el estado actual del clúster: { $reason }
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar un clúster nuevo con este número de nodos:
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = el primario se cae en mitad de una escritura?
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

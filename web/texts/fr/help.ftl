@@ -94,7 +94,7 @@ words = Autres termes
 # explain = Explain the picture
 explain = Expliquer l’image
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = Pointez un élément de l’image pour connaître son sens, ou cliquez sur le point d’interrogation.
 
 # legend = Legend

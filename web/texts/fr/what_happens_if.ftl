@@ -25,13 +25,13 @@ heal = le réseau est rétabli ?
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = les délais, la latence et les pertes redeviennent normaux ?
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = le leader tombe au milieu d’une écriture ?
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = le réseau se scinde et que chaque côté reçoit une écriture ?
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = les délais de deux suiveurs expirent ensemble après une panne ?
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = Cela ne fonctionne pas dans l’état actuel du cluster : { $reason }
 # new-size = Start a new cluster with this many nodes:
 new-size = Démarrer un nouveau cluster avec ce nombre de nœuds :
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = le primaire tombe en panne au milieu d’une écriture ?
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

@@ -94,7 +94,7 @@ words = その他の用語
 # explain = Explain the picture
 explain = 図の見方
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = 図の一部にポインターを合わせるか「？」をクリックすると、意味が分かります。
 
 # legend = Legend

@@ -25,13 +25,13 @@ heal = ネットワークが復旧したら？
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = タイムアウト、遅延、消失率が元に戻ったら？
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = 書き込みの途中でリーダーが落ちたら？
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = ネットワークが分断され、両側に書き込んだら？
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = リーダーが落ち、フォロワー2台が同時にタイムアウトしたら？
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = クラスターの現在の状態では実行できません：{ $reas
 # new-size = Start a new cluster with this many nodes:
 new-size = このノード数で新しいクラスタを開始：
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = 書き込みの途中でプライマリがクラッシュしたら？
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

@@ -94,7 +94,7 @@ words = Outros termos
 # explain = Explain the picture
 explain = Explicar a figura
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = Aponte para uma parte da figura para saber o que significa, ou clique no ponto de interrogação.
 
 # legend = Legend

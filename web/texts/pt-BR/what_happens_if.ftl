@@ -25,13 +25,13 @@ heal = a rede for religada?
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = os timeouts, a latência e a perda voltarem ao normal?
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = o líder cair no meio de uma escrita?
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = a rede se dividir e os dois lados receberem uma escrita?
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = o timeout de dois seguidores expirar junto após uma queda?
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = Isso não funciona no estado atual do cluster: { $reason }
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar um novo cluster com este número de nós:
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = o primário cair no meio de uma escrita?
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

@@ -94,7 +94,7 @@ words = 其他术语
 # explain = Explain the picture
 explain = 讲解画面
 
-# hint = Point at a part of the picture to learn what it means, or click the question mark.
+# hint = Point at any mark to learn what it means, or click the question mark.
 hint = 指向画面的某个部分即可了解其含义，也可以点击问号。
 
 # legend = Legend

@@ -25,13 +25,13 @@ heal = 网络恢复？
 # usual-timing = timeouts, delay and loss return to normal?
 usual-timing = 超时、延迟和丢包恢复正常？
 
-# crash-mid-write = the leader crashes in the middle of a write?
+# crash-mid-write = the leader crashes during a write?
 crash-mid-write = 领导者在写入中途崩溃？
 
-# both-sides = the network splits, and both sides get a write?
+# both-sides = both sides of a partition get a write?
 both-sides = 网络分区，两侧都收到写入？
 
-# split-vote = two followers time out at once after a crash?
+# split-vote = two followers time out at once?
 split-vote = 领导者崩溃后，两个跟随者同时超时？
 
 # missed-writes = a follower misses 30 writes?
@@ -127,7 +127,7 @@ refused = 在集群的当前状态下无法完成：{ $reason }
 # new-size = Start a new cluster with this many nodes:
 new-size = 以此节点数启动新集群：
 
-# primary-mid-write = the primary crashes in the middle of a write?
+# primary-mid-write = the primary crashes during a write?
 primary-mid-write = 主节点在写入途中崩溃？
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.

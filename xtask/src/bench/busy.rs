@@ -83,11 +83,11 @@ fn visit(session: &Session, url: &str) -> Result<Round> {
 
     open(session, &format!("{url}#nodes=9&seed=7"))?;
     prepare(session, &[])?;
-    let before = busy_seconds(session)?;
+    let prepared = busy_seconds(session)?;
     let seconds = pass_frames(session)?;
     Ok(Round {
         frames_per_second: f64::from(FRAMES) / seconds,
-        frame_ms: (busy_seconds(session)? - before) * 1_000.0 / f64::from(FRAMES),
+        frame_ms: (busy_seconds(session)? - prepared) * 1_000.0 / f64::from(FRAMES),
         idle_share,
     })
 }

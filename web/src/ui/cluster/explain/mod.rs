@@ -12,6 +12,7 @@ pub(crate) use node_observations::Noticed;
 
 use glassraft_component::component;
 use glassraft_explanation::narration::writes_need_keys;
+use glassraft_lessons::scene::Picture;
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ pub(crate) fn Explain() -> Html {
     });
     let has_copies =
         use_view(|view| view.nodes() > 1 && view.setup.system_kind() != SystemKind::Maelstrom);
+    let shows_cards = use_view(|view| view.picture == Picture::Cluster);
     let is_at_end = use_view(View::is_at_end_of_story);
     let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());
@@ -50,7 +52,7 @@ pub(crate) fn Explain() -> Html {
                         if has_copies { <h2>{ texts::panel::welcome_title() }</h2> }
                         <p>{ if has_terms { terms_html(&welcome) } else { welcome.into() } }</p>
                         <p class="hint">
-                            if has_copies { <span class="drag-hint">{ texts::quick_actions::note() }{ " " }</span> }
+                            if has_copies && shows_cards { <span class="drag-hint">{ texts::quick_actions::note() }{ " " }</span> }
                             { texts::help::hint() }
                         </p>
                     </div>

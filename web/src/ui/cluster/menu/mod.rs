@@ -18,7 +18,7 @@ pub(crate) use selection::use_selection;
 use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use gloo::utils::document;
-use icondata_lu::{LuChevronDown, LuChevronRight, LuX};
+use icondata_lu::{LuChevronRight, LuX};
 use yew::prelude::*;
 
 use crate::browser::{self, release_focus};
@@ -148,7 +148,7 @@ fn draw_section(section: Section, rows: Vec<Html>) -> Html {
     let rows = html! { <div {class}>{ for rows }</div> };
     match section.title() {
         Some(title) => {
-            html! { <details name="menu-section"><summary>{ title }{ icon(LuChevronDown) }</summary>{ rows }</details> }
+            html! { <details name="menu-section"><summary>{ title }{ icon(LuChevronRight) }</summary>{ rows }</details> }
         }
         None => rows,
     }

@@ -116,7 +116,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
                 </g>
             }
             if let Some((note, font)) = note {
-                <text class="kept" x={px(column.width / 2.0)} y={px(row.center + layout.measures.foot())} dy="1em"
+                <text class="kept" x={px(column.width / 2.0)} y={px(row.center + layout.measures.foot())} dy="1.2em"
                     font-size={px(font)}>{ note }</text>
             }
         </g>

@@ -46,9 +46,11 @@ const NARROW_LOG_FONT_PX: f64 = 14.0;
 /// The largest height of a status label, as a part of the meter's height.
 const MAX_STATUS_SHARE: f64 = 0.56;
 
-/// The space between a log and its catalog in the smallest letters: with height to spare, with room for the catalog's title, and without.
+/// The space between a log and its catalog in the smallest letters, from a view with height to spare to one that has no room for the
+/// catalog's title.
 const ROOMY_GAP_EM: f64 = 1.7;
-const TITLED_GAP_EM: f64 = 1.4;
+const USUAL_GAP_EM: f64 = 1.4;
+const TITLED_GAP_EM: f64 = 1.2;
 const CATALOG_GAP_EM: f64 = 0.3;
 
 /// The height of the line below the catalogs, as a multiple of its font size.
@@ -138,8 +140,8 @@ pub(super) struct Measures {
     /// The distance from one row of a log to the next.
     pub(super) pitch: f64,
     pub(super) log_height: f64,
-    /// The distance between two lanes, as a multiple of a message's font size.
-    lane_em: f64,
+    /// Whether the view has height to spare, so that its parts can keep further apart.
+    is_roomy: bool,
     /// The space between a log and its catalog.
     pub(super) catalog_gap: f64,
     /// The font size of the line below the catalogs.
@@ -202,9 +204,11 @@ impl Measures {
             _ => (column * MAX_RADIUS_ABOVE_SHARE).min(MAX_RADIUS_ABOVE_EM * unit),
         };
         let has_status = proportions.meter > STATUS_EM;
-        let is_roomy = zoom > 1.0 && log_rows >= USUAL.log_rows;
+        let has_usual_log = log_rows >= USUAL.log_rows;
+        let is_roomy = has_usual_log && zoom > 1.0;
         let catalog_gap_em = match has_status {
             true if is_roomy => ROOMY_GAP_EM,
+            true if has_usual_log => USUAL_GAP_EM,
             true => TITLED_GAP_EM,
             false => CATALOG_GAP_EM,
         };
@@ -225,11 +229,7 @@ impl Measures {
             detail: small.min(column / COLUMN_IN_DETAIL_FONTS).max(least),
             message: (log * MESSAGE_FONT_SHARE).max(least_message),
             lanes: proportions.lanes,
-            lane_em: if is_roomy {
-                ROOMY_LANE_PITCH_EM
-            } else {
-                LANE_PITCH_EM
-            },
+            is_roomy,
             details,
             radius: (proportions.radius * unit).min(largest_radius),
             meter: proportions.meter * unit,
@@ -293,7 +293,12 @@ impl Measures {
     }
 
     pub(super) fn lane_pitch(&self) -> f64 {
-        self.message * self.lane_em
+        self.message
+            * if self.is_roomy {
+                ROOMY_LANE_PITCH_EM
+            } else {
+                LANE_PITCH_EM
+            }
     }
 
     /// The distance from the top of the cards to the middle of the lowest lane.

@@ -9,7 +9,7 @@ use crate::ui::shared::widgets::px;
 use super::layout::Layout;
 
 /// The smallest and the largest letters of the label.
-const FONTS_PX: (f64, f64) = (12.0, 16.0);
+const FONTS_PX: (f64, f64) = (12.0, 15.0);
 
 /// The height of the label, and the length of the tip with which it points at the node.
 const HEIGHT_EM: f64 = 2.8;
@@ -96,7 +96,8 @@ fn below(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
         .min(FONTS_PX.1);
     let tip = Point::new(layout.center(node)?.x, room.y + TIP_PX - 2.0);
     let middle = Point::new(room.middle().x, tip.y + HEIGHT_EM * font / 2.0);
-    (font >= FONTS_PX.0).then(|| (Area::around(middle, room.width, HEIGHT_EM * font), tip))
+    let width = room.width.min((width_em + 0.4) * font);
+    (font >= FONTS_PX.0).then(|| (Area::around(middle, width, HEIGHT_EM * font), tip))
 }
 
 fn above(layout: &Layout, node: usize, width_em: f64, height_em: f64) -> Option<(Area, Point)> {

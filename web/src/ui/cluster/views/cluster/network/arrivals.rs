@@ -40,7 +40,8 @@ pub(in super::super) fn arrivals(
         peers.filter_map(|(peer, route)| Some((route, [last_message(peer, alone, system)?]))),
     );
     let heads = heard.iter().map(|(route, [last])| {
-        html! { <BusyWire route={(*route).clone()} looks={[None, Some(last.label.look)]} is_faulty=false is_selected=false {font} /> }
+        html! { <BusyWire route={(*route).clone()} looks={[None, Some(last.label.look)]} is_faulty=false is_selected=false {font}
+            has_head_at_hub=true /> }
     });
     let traffic = Vec::from_iter(heard.iter().map(|(route, travellers)| Traffic {
         stretch: route.stretch,

@@ -79,7 +79,7 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
     let selected_wire = selected.and_then(|message| wiring.wire_of(&message.packet));
     let busy_wires = travellers.iter().enumerate().filter_map(|(place, own)| {
         let is_selected = selected_wire.is_some_and(|(chosen, _)| chosen == place);
-        busy_wire(&wiring, place, own, is_selected, font)
+        busy_wire(&wiring, place, own, is_selected, layout)
     });
     let beats = quiet.iter().filter_map(|message| {
         let (place, is_outward) = wiring.wire_of(&message.packet)?;
@@ -110,7 +110,7 @@ fn busy_wire(
     place: usize,
     travellers: &[Traveller],
     is_selected: bool,
-    font: f64,
+    layout: &Layout,
 ) -> Option<Html> {
     let look = |is_outward: bool| {
         let mut under_way = travellers.iter().filter(|it| it.message.lost.is_none());
@@ -123,7 +123,7 @@ fn busy_wire(
     let wire = wiring.wires[place];
     Some(html! {
         <BusyWire key={place} route={wiring.routes.all[place].clone()} {looks} is_faulty={wire.outward.or(wire.inward).is_some()}
-            {is_selected} {font} />
+            {is_selected} font={layout.measures.message} has_head_at_hub={!layout.is_narrow()} />
     })
 }
 

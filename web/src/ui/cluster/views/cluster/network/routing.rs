@@ -24,7 +24,7 @@ const MAX_PITCH_FACTOR: f64 = 1.4;
 const MIN_SHARED_PITCH_PX: f64 = 3.0;
 
 /// The largest distance between two wires at a card, as a multiple of a message's font size.
-const PORT_SPACING_EM: f64 = 0.85;
+const PORT_SPACING_EM: f64 = 0.7;
 
 /// The space between a card's outermost wire and its edge.
 const CARD_MARGIN_PX: f64 = 8.0;
@@ -266,7 +266,7 @@ fn port(layout: &Layout, wires: &[Wire], node: NodeId, other: NodeId) -> f64 {
     let innermost = if is_hub {
         beside_client(layout)
     } else {
-        spacing(layout)
+        spacing(layout) / 2.0
     };
     own + distance.signum() * (innermost + farther.count() as f64 * spacing(layout))
 }
@@ -375,7 +375,7 @@ fn middle(layout: &Layout, node: NodeId) -> f64 {
 
 /// The distance from the middle of a hub's card to its innermost wire, which leaves room for the wire of a client.
 fn beside_client(layout: &Layout) -> f64 {
-    spacing(layout) * 1.4
+    spacing(layout) * 1.1
 }
 
 /// The distance between two wires at a card, at which those to all other nodes have room on one side.

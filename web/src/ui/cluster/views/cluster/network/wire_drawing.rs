@@ -23,7 +23,7 @@ use super::wires::Wire;
 const CORNER_PX: f64 = 7.0;
 
 /// The length and half the width of an arrowhead, as multiples of a message's font size.
-const ARROWHEAD_EM: (f64, f64) = (0.62, 0.38);
+const ARROWHEAD_EM: (f64, f64) = (0.55, 0.31);
 
 /// A line through points, with rounded corners.
 pub(super) fn path(points: &[Point]) -> String {
@@ -167,6 +167,8 @@ pub(super) struct BusyWireProps {
     /// Whether the user has selected one of the wire's messages.
     pub(super) is_selected: bool,
     pub(super) font: f64,
+    /// Whether the wires of the hub are far enough apart for arrowheads.
+    pub(super) has_head_at_hub: bool,
 }
 
 /// A wire with messages has their colour, and an arrowhead at each receiver.
@@ -202,7 +204,7 @@ pub(super) fn BusyWire(props: &BusyWireProps) -> Html {
         <g>
             if props.is_selected || !props.is_faulty { <path {class} {d} /> }
             { head(outward, points[points.len() - 1]) }
-            { head(inward, points[0]) }
+            if props.has_head_at_hub { { head(inward, points[0]) } }
         </g>
     }
 }

@@ -13,7 +13,7 @@ use anyhow::{Context, Result};
 use glassraft_webdriver::{Browser, Session, VIEWS};
 use serde_json::json;
 
-const ROUNDS: usize = 5;
+const ROUNDS: usize = 3;
 
 /// How long an idle tab is watched, in ms. It asks for no frames of its own meanwhile.
 const IDLE_MS: u32 = 5_000;
@@ -37,8 +37,9 @@ pub(super) fn measure(tools: &Tools, other: Option<&str>) -> Result<()> {
     session.developer_tools("Emulation.setEmulatedMedia", &motion)?;
     let mut builds = vec![(browser.url(""), Vec::new())];
     builds.extend(other.map(|url| (url.to_owned(), Vec::new())));
-    for _ in 0..ROUNDS {
+    for round in 1..=ROUNDS {
         for (url, rounds) in &mut builds {
+            say(format_args!("round {round} of {ROUNDS} at {url}"));
             rounds.push(visit(session, url)?);
         }
     }
@@ -99,7 +100,7 @@ fn open(session: &Session, url: &str) -> Result<()> {
     if origin != "null" {
         session.developer_tools(
             "Storage.clearDataForOrigin",
-            &json!({ "origin": origin, "storageTypes": "all" }),
+            &json!({ "origin": origin, "storageTypes": "local_storage,indexeddb" }),
         )?;
     }
     session.go(url)?;

@@ -157,11 +157,12 @@ fn a_tapped_node_shows_its_state_instead_of_what_a_click_does() -> Result<()> {
             &json!({ "enabled": true }),
         )?;
         page.leader_after(0)?;
-        // A click would leave a mouse on the page, and after each layout the browser hovers what is below the mouse.
         tap(page, "[data-testid=play]")?;
         wait_until_playing(page, false)?;
         tap(page, &node(2))?;
         page.wait_until_crashed(2, true)?;
+        // Chromium keeps the hover of a tap only sometimes, but always hovers what is below a resting pointer.
+        point(page, MOUSE[1], &node(2))?;
         page.session().run("await testClock.paint()", &[])?;
         let hint =
             "document.querySelector('[data-testid=node-2]:hover ~ .head-texts .click-action')";

@@ -28,6 +28,7 @@ performance.now = () => (nowMs += READING_MS);
 // between, or else Yew would interrupt its rendering after 16 ms.
 let date = real.date();
 Date.now = () => date;
+const catchUp = () => (date = Math.max(date, real.date()));
 
 const frameRequests = new Map();
 const timers = new Map();
@@ -102,7 +103,7 @@ const clock = {
   async tick() {
     clock.frames++;
     frameStartMs = nowMs = Math.max(nowMs, frameStartMs + FRAME_MS);
-    date = real.date();
+    catchUp();
     const due = [...timers].filter(([, timer]) => timer.dueMs <= frameStartMs);
     for (const [id, timer] of due.sort(([, one], [, other]) => one.dueMs - other.dueMs)) {
       if (!timers.delete(id)) continue;
@@ -128,6 +129,14 @@ const clock = {
 
   // Lets frames pass up to the first one in which a condition holds. Returns whether it did so within the real time given.
   async until(isMet, limitMs) {
+    catchUp();
+    const result = await clock.passUntil(isMet, limitMs);
+    // What the test causes next is saved later than what it has waited for, even if the app is done before the next wait.
+    date = Math.max(date + 1, real.date());
+    return result;
+  },
+
+  async passUntil(isMet, limitMs) {
     const endMs = real.now() + limitMs;
     const isMetAtRest = async () => {
       await finishTransfers(endMs);
@@ -136,7 +145,6 @@ const clock = {
       await finishTransfers(endMs);
       return false;
     };
-    date = real.date();
     if (await isMet()) return true;
     do {
       await clock.paint();

@@ -174,10 +174,15 @@ if (window.parent !== window) {
 // The one place that chooses among the layouts, which the style sheets and the components read from the root. A `low` window has
 // the panel beside the view and no height to spare, a `phone` has it below the view, and a `desk` has room for everything. The fourth
 // layout, the projector, is the user's choice and replaces the page, whatever the size of the window.
+//
+// Within a layout, parts that span the window save room by its width, and by whether it is short. They cannot ask a container instead,
+// because older browsers would place the fixed bars and sheets inside that container.
 const chooseLayout = () => {
-  const isLow = matchMedia("(height < 520px) and (width >= 640px)").matches;
-  const isNarrow = matchMedia("(width <= 1000px)").matches;
-  document.documentElement.dataset.layout = isLow ? "low" : isNarrow ? "phone" : "desk";
+  const holds = (query) => matchMedia(query).matches;
+  const root = document.documentElement;
+  root.dataset.layout = holds("(height < 520px) and (width >= 640px)") ? "low" : holds("(width <= 1000px)") ? "phone" : "desk";
+  root.dataset.width = holds("(width <= 760px)") ? "narrow" : holds("(width <= 1270px)") ? "medium" : "wide";
+  root.toggleAttribute("data-short", holds("(height < 860px)"));
 };
 chooseLayout();
 window.addEventListener("resize", chooseLayout);

@@ -23,6 +23,7 @@ const STYLES: &str = concat!(
     include_str!("../../../../style/base.css"),
     include_str!("../../../../style/controls.css"),
     include_str!("../../../../style/views.css"),
+    include_str!("../../../../style/caption.css"),
     include_str!("../../../../style/figures.css"),
     include_str!("../../../../style/cards.css"),
     include_str!("../../../../style/network.css"),

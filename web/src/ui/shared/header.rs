@@ -66,9 +66,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     };
     let leave = subject.clone().map(|open| {
         html! {
-            <button type="button" data-testid={open.test_id} onclick={store.on_click(open.leave)}>
-                { open.label }<kbd>{ texts::keys::escape() }</kbd>
-            </button>
+            <Button test_id={open.test_id} label={open.label} onclick={store.on_click(open.leave)}>
+                <kbd>{ texts::keys::escape() }</kbd>
+            </Button>
         }
     });
     let is_in_lesson = has_lesson && screen == Screen::Run;
@@ -102,9 +102,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             if offers_learn { <ToLearn /> }
             if !is_plain { <SearchButton /> }
             if has_lecture {
-                <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>
-                    { texts::plan::lecture() }<kbd>{ "0" }</kbd>
-                </button>
+                <Button test_id="back-to-lecture" presses="0" title={texts::plan::back()} label={texts::plan::lecture()}>
+                    <kbd>{ "0" }</kbd>
+                </Button>
             }
             if has_left_cluster {
                 <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />

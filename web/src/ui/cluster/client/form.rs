@@ -14,7 +14,7 @@ use crate::model::{Draft, DraftError};
 use crate::session::{LectureCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, ask};
 use crate::ui::cluster::actions::{Proposal, asked, recipient};
-use crate::ui::shared::widgets::{Dropdown, icon, phrase_html};
+use crate::ui::shared::widgets::{Button, Dropdown, phrase_html};
 use crate::words::{self, ask::KeyRequest};
 
 use super::listeners::{focus, listen};
@@ -72,10 +72,9 @@ fn offers(view: &View, filled: &Proposal) -> Vec<Offer> {
 fn button(offer: &Offer) -> Html {
     let name = offer.request.name();
     html! {
-        <button type="button" {name} data-testid={name} title={offer.line.clone()} aria-disabled={offer.line.is_none().to_string()}>
-            { &offer.label }
+        <Button test_id={name} {name} title={offer.line.clone()} is_idle={offer.line.is_none()} label={offer.label.clone()}>
             if let Some(hint) = offer.hint { { " " }<small>{ hint }</small> }
-        </button>
+        </Button>
     }
 }
 
@@ -87,8 +86,7 @@ fn delete_button(offer: &Offer) -> Html {
         |line| format!("{}: {line}", offer.label),
     );
     html! {
-        <button type="button" class="with-icon" {name} data-testid={name} aria-label={offer.label.clone()} {title}
-            aria-disabled={offer.line.is_none().to_string()}>{ icon(LuTrash2) }</button>
+        <Button test_id={name} {name} {title} icon={LuTrash2} is_icon_only=true is_idle={offer.line.is_none()} label={offer.label.clone()} />
     }
 }
 
@@ -281,7 +279,7 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
                 if is_prompt { { reads } } else { <Dropdown test_id="ask-reads" label={ask::reads()}>{ reads }</Dropdown> }
                 { delete }
                 if is_prompt {
-                    <button type="button" name="close" data-testid="ask-close" aria-label={texts::lecture::close()}>{ icon(LuX) }</button>
+                    <Button test_id="ask-close" name="close" icon={LuX} is_icon_only=true label={texts::lecture::close()} />
                 }
             </div>
             <div class="problem" role="status" data-testid="ask-status">{ trouble.as_ref().map(phrase_html) }</div>

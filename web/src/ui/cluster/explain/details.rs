@@ -67,9 +67,8 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
                 if has_rules {
                     <div class="rules" data-testid="rules">
                         { deciding_rule(&view, insight, false) }
-                        <button type="button" class="plain" data-testid="to-all-rules" onclick={store.on_click(ChangeCommand::ShowAll)}>
-                            { texts::exam::all_rules() }
-                        </button>
+                        <Button test_id="to-all-rules" class="plain" label={texts::exam::all_rules()}
+                            onclick={store.on_click(ChangeCommand::ShowAll)} />
                     </div>
                 }
             </>

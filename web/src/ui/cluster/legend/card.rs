@@ -12,7 +12,7 @@ use crate::session::use_view;
 use crate::texts::{self, help, phrase};
 use crate::ui::cluster::views::Area;
 use crate::ui::shared::widgets::Button;
-use crate::ui::shared::widgets::{Weight, icon};
+use crate::ui::shared::widgets::Weight;
 use crate::words::legend::{Group, Mark};
 
 use super::elements::{element_of, marks_on_screen, shows, visible};
@@ -137,8 +137,8 @@ pub(super) fn Card(props: &CardProps) -> Html {
                 </div>
             }
             if matches!(trigger, Trigger::Click | Trigger::Tour) {
-                <button type="button" class="close" data-testid="mark-close" aria-label={texts::common::close()}
-                    onclick={props.on_close.reform(|_| ())}>{ icon(LuX) }</button>
+                <Button test_id="mark-close" class="close" weight={Weight::Quiet} icon={LuX} is_icon_only=true
+                    label={texts::common::close()} onclick={props.on_close.reform(|_| ())} />
             }
             <Ring explained={props.explained.clone()} />
         </aside>

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::paper;
+use crate::ui::shared::widgets::Button;
 use crate::words;
 
 /// The line about manual mode. It is hidden in a lesson, because the lesson tells the nodes what to do.
@@ -35,7 +36,7 @@ pub(crate) fn ManualMode() -> Html {
         <p class="manual-mode" data-testid="manual-mode">
             { told.text() }{ " " }
             if may_leave {
-                <button type="button" class="plain" data-testid="leave-manual-mode" {onclick}>{ paper::leave_manual_mode() }</button>
+                <Button test_id="leave-manual-mode" class="plain" label={paper::leave_manual_mode()} {onclick} />
             }
         </p>
     }

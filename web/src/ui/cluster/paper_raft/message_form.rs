@@ -12,7 +12,7 @@ use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
-use crate::ui::shared::widgets::{Select, callback, use_escape};
+use crate::ui::shared::widgets::{Button, Select, callback, use_escape};
 
 /// Opens the form for a node that is up, and that does not lead if there is a choice.
 pub(crate) fn ask_for_message(view: &View) -> Option<SessionCommand> {
@@ -90,12 +90,8 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
             <div class="hand-fields">{ for inputs }</div>
             <div class="hand-buttons">
                 <button type="submit" class="primary" data-testid="hand-deliver">{ paper::deliver() }</button>
-                <button type="button" data-testid="hand-time-out" disabled={!can_time_out} onclick={time_out}>
-                    { paper::time_out(to).text() }
-                </button>
-                <button type="button" data-testid="hand-close" onclick={cancel.reform(|_: MouseEvent| ())}>
-                    { texts::common::close() }
-                </button>
+                <Button test_id="hand-time-out" is_disabled={!can_time_out} label={paper::time_out(to).text()} onclick={time_out} />
+                <Button test_id="hand-close" label={texts::common::close()} onclick={cancel.reform(|_: MouseEvent| ())} />
             </div>
             if let Some((_, text)) = &*problem {
                 <p class="wrong" role="alert" id="hand-wrong" data-testid="hand-wrong">{ text }</p>

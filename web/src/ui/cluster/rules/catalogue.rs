@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::model::Mistake;
 use crate::session::{ChangeCommand, Store, View, use_store, use_view};
 use crate::texts::{raft_rules, rule_changes};
+use crate::ui::shared::widgets::Button;
 use crate::words::rule_changes::{client_rule, label, projects, rule_of};
 use crate::words::rules::{Group, Rule};
 
@@ -94,7 +95,7 @@ pub(crate) fn InForce() -> Html {
             <li key={mistake.name()}>
                 <b>{ label(*mistake) }</b>
                 if choice.offers {
-                    <button type="button" data-testid={format!("restore-{}", mistake.name())} {onclick}>{ rule_changes::restore() }</button>
+                    <Button test_id={format!("restore-{}", mistake.name())} label={rule_changes::restore()} {onclick} />
                 }
             </li>
         }

@@ -62,7 +62,7 @@ use crate::ui::cluster::menu::{Menu, sent_message, use_selection};
 use crate::ui::cluster::tools::details::history;
 use crate::ui::cluster::why::ReasonList;
 use crate::ui::learn::experiment::ExperimentChart;
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, Weight, icon};
 
 use caption::CaptionBar;
 use class_vote::Voted;
@@ -156,8 +156,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <PictureSwitch place={switch} is_offered={has_switch} />
             if has_tour {
-                <button type="button" class="explain-marks" data-testid="explain-marks"
-                    title={texts::help::explain()} aria-label={texts::help::explain()}>{ icon(LuCircleHelp) }</button>
+                <Button test_id="explain-marks" class="explain-marks" weight={Weight::Quiet} icon={LuCircleHelp} is_icon_only=true
+                    label={texts::help::explain()} />
             }
             <div class={classes!("picture", (size != room).then_some("scaled-down"), is_hurried.then_some("hurried"))}
                 data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} onpointerleave={on_point.reform(|_| None)}>
@@ -167,9 +167,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     { figure.draw(size) }
                 } else if is_drawn && let Some(node) = seen_by {
                     <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
-                    <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
-                        { texts::knowledge::reveal(node).text() }{ " " }{ icon(LuX) }
-                    </button>
+                    <Button test_id="reveal" class="reveal" label={texts::knowledge::reveal(node).text()}
+                        onclick={store.on_click(SessionCommand::SeeAs(None))}>{ " " }{ icon(LuX) }</Button>
                 } else if is_drawn && shown == Picture::Roles {
                     <RolesPicture {size} {kind} {open_menu} />
                 } else if is_drawn && shown == Picture::Logs {

@@ -2,14 +2,14 @@
 
 use glassraft_component::component;
 use glassraft_lessons::scene::Picture;
+use icondata_core::Icon;
+use icondata_lu::{LuArrowRightLeft, LuNetwork, LuRows3, LuSlidersHorizontal, LuWorkflow};
 use yew::prelude::*;
 
 use crate::model::{next_picture, pictures_of};
 use crate::session::{ExperimentCommand, SessionCommand, View, use_store, use_view};
 use crate::texts;
-
-/// The outline of two sliders.
-const SLIDERS: &str = "M1 6h18M6 2v8M1 14h18M14 10v8";
+use crate::ui::shared::widgets::{Button, Weight};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PictureSwitchProps {
@@ -27,15 +27,19 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
     let show = |picture| store.on_click(SessionCommand::ShowPicture(picture));
     let button = |picture: Picture| {
         html! {
-            <button key={picture.name()} type="button" data-testid={format!("picture-{}", picture.name())}
-                aria-pressed={(picture == shown).to_string()} onclick={show(picture)}>{ name(picture) }</button>
+            <Button key={picture.name()} test_id={format!("picture-{}", picture.name())} weight={Weight::Quiet}
+                is_pressed={picture == shown} label={name(picture)} onclick={show(picture)} />
         }
     };
     let next = next_picture(shown, system);
     let to_settings =
         use_view(View::lesson_chart).map(|chart| store.on_click(ExperimentCommand::Show(chart)));
-    let (to_next, on_next, outline) = match to_settings.clone() {
-        Some(onclick) => (texts::experiment::settings().to_owned(), onclick, SLIDERS),
+    let (to_next, on_next, next_icon) = match to_settings.clone() {
+        Some(onclick) => (
+            texts::experiment::settings().to_owned(),
+            onclick,
+            LuSlidersHorizontal,
+        ),
         None => (
             texts::views::switch_to(name(next)).text(),
             show(next),
@@ -47,16 +51,14 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
         <>
             <div ref={props.place.clone()} class="picture-switch" role="group" aria-label={texts::views::label()} title={hint}>
                 if let Some(onclick) = to_settings {
-                    <button type="button" data-testid="chart-settings" {onclick}>{ texts::experiment::settings() }</button>
+                    <Button test_id="chart-settings" weight={Weight::Quiet} label={texts::experiment::settings()} {onclick} />
                 } else {
                     if props.is_offered { { for pictures_of(system).map(button) } }
                 }
             </div>
             if props.is_offered {
-                <button type="button" class="next-picture" data-testid="next-picture" data-repeats="true" aria-label={to_next.clone()}
-                    title={to_next} onclick={on_next}>
-                    <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={outline} /></svg>
-                </button>
+                <Button test_id="next-picture" class="next-picture" weight={Weight::Quiet} icon={next_icon} is_icon_only=true repeats=true
+                    label={to_next} onclick={on_next} />
             }
         </>
     }
@@ -71,14 +73,11 @@ fn name(picture: Picture) -> &'static str {
     }
 }
 
-/// The outline of a small drawing of the view.
-fn icon(picture: Picture) -> &'static str {
+fn icon(picture: Picture) -> Icon {
     match picture {
-        Picture::Logs => "M2 3h16v5H2zM7 3v5M13 3v5M2 12h11v5H2zM7 12v5",
-        Picture::Roles => "M1 7h7v6H1zM12 7h7v6h-7zM5 7V3h10v4M15 13v4H5v-4",
-        Picture::Sequence => "M1 4h18M1 16h18M4 4l5 12l6-12",
-        _ => {
-            "M7 5a3 3 0 1 0 6 0a3 3 0 1 0-6 0M1 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0M13 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0"
-        }
+        Picture::Logs => LuRows3,
+        Picture::Roles => LuWorkflow,
+        Picture::Sequence => LuArrowRightLeft,
+        _ => LuNetwork,
     }
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::{FuturesCommand, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, icon};
 use crate::{browser, texts, words};
 
 use super::dialog::offers;
@@ -34,9 +34,8 @@ pub(crate) fn FirstQuestions() -> Html {
         <div data-testid="questions" role="group" aria-label={texts::what_happens_if::title()}>
             <h2>{ texts::what_happens_if::title() }</h2>
             <div class="offer-list">{ for offered.iter().take(MAX_IN_PANEL).map(button) }</div>
-            <button type="button" class="more-offers" data-testid="more-questions" aria-haspopup="dialog" onclick={show_all(&store)}>
-                { texts::what_happens_if::more() }
-            </button>
+            <Button test_id="more-questions" class="more-offers" opens_dialog=true label={texts::what_happens_if::more()}
+                onclick={show_all(&store)} />
         </div>
     }
 }
@@ -66,9 +65,8 @@ pub(crate) fn AllQuestions() -> Html {
                 { icon(LuChevronRight) }
             </button>
             if let Some(offer) = back {
-                <button type="button" class="futures-link" data-testid="futures-return" onclick={store.on_click(offer.clone())}>
-                    { words::futures::offer(&offer) }
-                </button>
+                <Button test_id="futures-return" class="futures-link" label={words::futures::offer(&offer)}
+                    onclick={store.on_click(offer.clone())} />
             }
         </div>
     }

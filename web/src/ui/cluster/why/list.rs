@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::ManualPage;
 use crate::session::{SessionCommand, View, WhyCommand, use_store, use_view};
-use crate::ui::shared::widgets::{Dialog, phrase_html};
+use crate::ui::shared::widgets::{Button, Dialog, phrase_html};
 use crate::{browser, texts, words};
 
 /// The command for the key that lists the questions, or for the one that closes an answer.
@@ -37,8 +37,8 @@ pub(crate) fn WhyButton() -> Html {
         WhyCommand::List
     });
     html! {
-        <button type="button" class="why-button" data-testid="why" aria-haspopup="dialog" aria-keyshortcuts="Y" disabled={!may_ask}
-            {onclick}>{ texts::why::title() }</button>
+        <Button test_id="why" class="why-button" opens_dialog=true shortcut="Y" is_disabled={!may_ask} label={texts::why::title()}
+            {onclick} />
     }
 }
 

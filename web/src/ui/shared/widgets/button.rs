@@ -62,8 +62,25 @@ pub(crate) struct ButtonProps {
     /// Whether the choice that it stands for is in force.
     #[prop_or_default]
     pub(crate) is_pressed: Option<bool>,
+    /// Whether it opens a dialog.
+    #[prop_or_default]
+    pub(crate) opens_dialog: bool,
+    /// The name by which a listener of the surrounding form tells its buttons apart.
+    #[prop_or_default]
+    pub(crate) name: Option<&'static str>,
+    /// The key that does the same, for screen readers.
+    #[prop_or_default]
+    pub(crate) shortcut: Option<&'static str>,
+    /// The key that a click on it presses.
+    #[prop_or_default]
+    pub(crate) presses: Option<&'static str>,
     pub(crate) label: AttrValue,
-    pub(crate) onclick: Callback<MouseEvent>,
+    /// What follows the label, such as a key or a hint.
+    #[prop_or_default]
+    pub(crate) children: Html,
+    /// `None` if a listener further up handles the click.
+    #[prop_or_default]
+    pub(crate) onclick: Option<Callback<MouseEvent>>,
 }
 
 #[component]
@@ -79,8 +96,10 @@ pub(crate) fn Button(props: &ButtonProps) -> Html {
         <button type="button" class={classes!(props.weight.class(), props.icon.map(|_| "with-icon"), props.class.clone())}
             data-testid={&props.test_id} title={props.title.clone().or(hidden_label.clone())} aria-label={hidden_label}
             data-repeats={props.repeats.then_some("true")} disabled={props.is_disabled} aria-disabled={props.is_idle.then_some("true")}
-            aria-expanded={state(props.is_expanded)} aria-pressed={state(props.is_pressed)} onclick={props.onclick.clone()}>
-            { content }
+            aria-expanded={state(props.is_expanded)} aria-pressed={state(props.is_pressed)} onclick={props.onclick.clone()}
+            aria-haspopup={props.opens_dialog.then_some("dialog")} name={props.name} data-key-of={props.presses}
+            aria-keyshortcuts={props.shortcut}>
+            { content }{ props.children.clone() }
         </button>
     }
 }

@@ -5,6 +5,7 @@ use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::button::Button;
 use crate::browser;
 use crate::texts;
 
@@ -43,5 +44,5 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
         Some(false) => texts::share::not_copied(),
         None => props.label,
     };
-    html! { <button type="button" data-testid={props.test_id} title={props.title} {onclick}>{ label }</button> }
+    html! { <Button test_id={props.test_id} title={props.title} {label} {onclick} /> }
 }

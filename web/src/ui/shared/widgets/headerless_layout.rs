@@ -4,7 +4,7 @@ use glassraft_component::component;
 use icondata_lu::LuX;
 use yew::prelude::*;
 
-use super::icon::icon;
+use super::button::{Button, Weight};
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::header;
@@ -25,9 +25,7 @@ pub(crate) fn Alone(props: &AloneProps) -> Html {
             <h1 class="unseen">{ header::name() }</h1>
             { props.children.clone() }
             if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={stop} aria-label={stop} {onclick}>
-                    { icon(LuX) }
-                </button>
+                <Button test_id="stop-presenting" class="leave" weight={Weight::Quiet} icon={LuX} is_icon_only=true label={stop} {onclick} />
             }
         </main>
     }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::button::Button;
 use crate::model::Inspection;
 use crate::session::{SessionCommand, Store};
 use crate::texts::workloads;
@@ -13,7 +14,7 @@ pub(crate) fn inspection_head(store: &Store, title: Html, note: &str) -> Html {
         <header>
             <h2 data-testid="inspected-title">{ title }</h2>
             <p>{ note }</p>
-            <button type="button" data-testid="back-to-stage" {onclick}>{ workloads::back() }</button>
+            <Button test_id="back-to-stage" label={workloads::back()} {onclick} />
         </header>
     }
 }

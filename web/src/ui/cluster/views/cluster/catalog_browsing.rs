@@ -14,7 +14,7 @@ use crate::browser::{blur, set_style};
 use crate::session::{SessionCommand, use_store};
 use crate::texts::catalog;
 use crate::ui::cluster::views::text_width::text_em;
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, Weight};
 
 use super::content::{Browsing, Content};
 use super::layout::Layout;
@@ -101,11 +101,10 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
                     { catalog::only_differences() }
                 </label>
             }
-            <button type="button" data-testid="enlarge" aria-expanded={is_enlarged.to_string()}
-                onclick={store.on_click(SessionCommand::EnlargeCatalogs(!is_enlarged))}>
-                { icon(if is_enlarged { LuMinimize2 } else { LuMaximize2 }) }
-                { if is_enlarged { catalog::shrink() } else { catalog::enlarge() } }
-            </button>
+            <Button test_id="enlarge" weight={Weight::Quiet} is_expanded={is_enlarged}
+                icon={if is_enlarged { LuMinimize2 } else { LuMaximize2 }}
+                label={if is_enlarged { catalog::shrink() } else { catalog::enlarge() }}
+                onclick={store.on_click(SessionCommand::EnlargeCatalogs(!is_enlarged))} />
         </div>
     }
 }

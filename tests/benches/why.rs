@@ -1,10 +1,11 @@
-//! How long the answer to a question takes, with short logs and with logs of 10,000 entries. `cargo xtask bench why` runs it.
+//! How long the answer to a question and its forecast take with nine nodes, with short logs and with logs of 10,000 entries.
+//! `cargo xtask bench why` runs it.
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use glassraft_console::BlockingConsole;
-use glassraft_reasons::{Moment, Question, latest_request, questions, why};
+use glassraft_reasons::{Moment, Question, forecast, latest_request, questions, why};
 use glassraft_run::Run;
 use glassraft_tests::n;
 use glassraft_world::Setup;
@@ -12,30 +13,44 @@ use glassraft_world::Setup;
 /// The time that the app has for a frame, at 60 frames a second.
 const FRAME: Duration = Duration::from_micros(16_667);
 
-const REPETITIONS: u32 = 50;
+/// The time after which a forecast has to follow.
+const PATIENCE: Duration = Duration::from_millis(500);
+
+const REPETITIONS: u32 = 20;
 
 fn main() {
     let short = stuck_cluster(10);
     let long = stuck_cluster(10_000);
-    println!("| question | 10 entries | 10,000 entries | share of a frame |");
+    println!(
+        "| question | 10 entries | 10,000 entries | share of a frame | its forecast | share of half a second |"
+    );
     let rows = timings(short.run()).into_iter().zip(timings(long.run()));
-    for ((name, with_few), (_, with_many)) in rows {
+    for ((name, with_few, _), (_, with_many, ahead)) in rows {
         let share = 100.0 * with_many.div_duration_f64(FRAME);
-        println!("| {name} | {with_few:.1?} | {with_many:.1?} | {share:.1}% |");
+        let waited = 100.0 * ahead.div_duration_f64(PATIENCE);
+        println!(
+            "| {name} | {with_few:.1?} | {with_many:.1?} | {share:.1}% | {ahead:.1?} | {waited:.1}% |"
+        );
     }
 }
 
-/// Five nodes with this many entries, whose leader has lost its majority while a client waits.
+/// Nine nodes with this many entries, whose leader has lost its majority while a client waits. Only two repairs together help.
 fn stuck_cluster(entries: u64) -> BlockingConsole {
-    let mut console =
-        BlockingConsole::when_ready(Run::new(Setup::default(), 7).expect("the setup is valid"));
+    let setup = Setup {
+        nodes: 9,
+        ..Setup::default()
+    };
+    let mut console = BlockingConsole::when_ready(Run::new(setup, 7).expect("the setup is valid"));
+    for line in ["transfer n1", "run 3s"] {
+        console.run_line(line);
+    }
     for number in 0..entries {
         console.run_line(&format!("etcdctl put x {number}"));
     }
     for line in [
         "kill n3",
         "etcdctl put x last",
-        "kill n4 n5",
+        "kill n4 n5 n6 n7 n8",
         "etcdctl put x stuck &",
         "run 300ms",
     ] {
@@ -44,7 +59,8 @@ fn stuck_cluster(entries: u64) -> BlockingConsole {
     console
 }
 
-fn timings(run: &Run) -> Vec<(&'static str, Duration)> {
+/// The time for each question's answer, and for its forecast.
+fn timings(run: &Run) -> Vec<(&'static str, Duration, Duration)> {
     let moment = Moment::of(run);
     let committed = run.frame().max_commit();
     let entry = |index| Question::Entry { index, term: None };
@@ -63,12 +79,15 @@ fn timings(run: &Run) -> Vec<(&'static str, Duration)> {
         ("a stale value", value(3)),
     ];
     let mut all = Vec::from_iter(asked.map(|(name, question)| {
-        (
-            name,
-            time(|| why(moment, &question).expect("the subject exists")),
-        )
+        let ask = || why(moment, &question).expect("the subject exists");
+        let answer = ask();
+        (name, time(ask), time(|| forecast(&answer, run)))
     }));
-    all.push(("the list of all questions", time(|| questions(moment))));
+    all.push((
+        "the list of all questions",
+        time(|| questions(moment)),
+        Duration::ZERO,
+    ));
     all
 }
 

@@ -60,7 +60,7 @@ fn a_click_on_an_entry_gives_each_reason_and_a_repair_that_can_be_undone() -> Re
         page.wait_for_text("event", "n3: is down")?;
         page.check_accessibility()?;
 
-        page.click("repair-3")?;
+        page.click("repair")?;
         page.wait_until_crashed(3, false)?;
         wait_for_no_answer(page)?;
         ensure!(page.attribute("play", "data-playing")? == "false");
@@ -111,7 +111,7 @@ fn the_keyboard_reaches_each_question_and_each_repair() -> Result<()> {
         wait_for_focus(page, "why-1")?;
         press(page, "Enter")?;
         page.wait_for_attribute("why-dialog", "data-open", "false")?;
-        press_until(page, "Tab", "repair-3")?;
+        press_until(page, "Tab", "repair")?;
         press(page, "Enter")?;
         page.wait_until_crashed(3, false)
     })
@@ -123,7 +123,7 @@ fn a_finger_asks_and_repairs_on_a_phone() -> Result<()> {
         resize(page, PHONE)?;
         tap(page, ENTRY)?;
         wait_for_answer(page, "Entry 3 is not committed")?;
-        tap(page, "[data-testid=repair-3]")?;
+        tap(page, "[data-testid=repair]")?;
         page.wait_until_crashed(3, false)?;
         tap(page, "[data-testid=why]")?;
         page.wait_for_attribute("why-dialog", "data-open", "true")?;

@@ -120,7 +120,7 @@ fn still_holds(outcome: &Outcome, frame: &Frame, run: &Run) -> bool {
         | Finding::TooFewDisks(node, _)
         | Finding::FullDisk(node)
         | Finding::Unaware(node) => frame.nodes[node.index()].role() == Some(Role::Leader),
-        Finding::TooFew(_) | Finding::Divided => leader.is_none(),
+        Finding::NoQuorum(_) => leader.is_none(),
         // Leaders that come and go are what the outcome is about, but none of them may be going to last.
         Finding::Unstable { .. } => leader.is_none_or(|own| !lasts(own.node)),
         _ => true,

@@ -35,7 +35,7 @@ fn without_blanks(text: &str) -> String {
 }
 
 #[test]
-fn a_stuck_entry_is_outlined_with_its_repairs_and_the_wire_in_its_way() {
+fn a_stuck_entry_is_outlined_with_its_repair_and_the_wire_in_its_way() {
     let store = in_cluster_of(5, SystemKind::Etcd, STUCK);
     assert!(is_answered(&store, ENTRY));
     for screen in &SCREENS[..2] {
@@ -48,8 +48,8 @@ fn a_stuck_entry_is_outlined_with_its_repairs_and_the_wire_in_its_way() {
             )
         };
         assert_eq!(
-            named(".repair", "data-testid"),
-            ["repair-3", "repair-4", "repair-5"]
+            texts(html.root_element(), "[data-testid=repair]"),
+            ["Restart n3"]
         );
         assert_eq!(named(".in-the-way", "data-testid"), ["link-1-4"]);
         assert_eq!(

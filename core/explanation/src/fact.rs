@@ -6,12 +6,12 @@ use bytes::Bytes;
 use glassraft_base::etcd_api::Request;
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
 use glassraft_raft::{Order, command_in, redirection_in};
-pub(crate) use glassraft_reasons::is_timeout;
+pub(crate) use glassraft_reasons::{is_timeout, milestones};
 use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    Action, ClientMove, Event, EventKind, Milestone, NodeEvent, Note, Outcome, ProgramEvent,
-    SystemKind, TimeoutRange,
+    Action, ClientMove, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
+    TimeoutRange,
 };
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
@@ -305,23 +305,6 @@ pub(crate) fn sets_timeouts(action: &Action) -> bool {
     matches!(action, Action::ElectionTimeout { .. })
         || TimeoutRange::of(action).is_some()
         || matches!(Order::of(action), Some(Order::Timeouts(_)))
-}
-
-/// The milestones that an event carries, each with its node. The last event of a step has all of that step's.
-pub(crate) fn milestones(event: &Event) -> impl Iterator<Item = (NodeId, Milestone)> {
-    event.notes().iter().filter_map(|note| match *note {
-        Note::Milestone(node, milestone) => Some((node, milestone)),
-        _ => None,
-    })
-}
-
-/// Whether a server of ZooKeeper that commits does so in a later epoch, and without an entry. Unlike in Raft, that rules the entry
-/// out, because a majority has adopted the new leader's whole history.
-pub(crate) fn is_left_behind(node: &NodeFrame, entry: &LogEntry) -> bool {
-    node.leader.is_some()
-        && node.term > entry.term()
-        && entry.index() >= node.first_index
-        && node.entry(entry.index()) != Some(entry)
 }
 
 /// What a command to Redis, ZooKeeper or Consul is about.

@@ -3,22 +3,20 @@
 use glassraft_base::NodeId;
 use glassraft_world::EventId;
 
-use crate::answer::{NodeReason, Outlook, Repair, Status};
-use crate::obstacle::Faults;
-use crate::question::Moment;
+use crate::answer::{Aside, NodeReason, Status};
+use crate::forecast::Goal;
 use crate::reason::{Reason, Unknown};
-use crate::repair;
 
 /// How far a goal is, and why. A goal that waits for another passes on that one's analysis.
 #[derive(Clone, Debug)]
 pub(crate) struct Analysis {
     pub(crate) status: Status,
     pub(crate) reason: Reason,
-    pub(crate) outlook: Option<Outlook>,
+    pub(crate) aside: Option<Aside>,
     pub(crate) nodes: Vec<NodeReason>,
-    pub(crate) repairs: Vec<Repair>,
     pub(crate) entries: Vec<(NodeId, u64)>,
     pub(crate) cause: Option<EventId>,
+    pub(crate) goal: Option<Goal>,
 }
 
 impl Analysis {
@@ -27,11 +25,11 @@ impl Analysis {
         Self {
             status: if is_unknown { Status::Unknown } else { status },
             reason,
-            outlook: None,
+            aside: None,
             nodes: Vec::new(),
-            repairs: Vec::new(),
             entries: Vec::new(),
             cause: None,
+            goal: None,
         }
     }
 
@@ -39,17 +37,20 @@ impl Analysis {
         Self::new(Status::Unknown, Reason::Unknown(why_not))
     }
 
-    /// A goal that needs only time. In manual mode, it needs the user instead.
-    pub(crate) fn under_way(moment: Moment<'_>, reason: Reason) -> Self {
-        if moment.frame.raft_settings().sending() {
-            Self::new(Status::UnderWay, reason).then(Outlook::Time)
+    /// A goal that has not been reached, and for which it needs these nodes. It is obstructed if any of them is.
+    pub(crate) fn open(reason: Reason, nodes: impl IntoIterator<Item = NodeReason>) -> Self {
+        let nodes = Vec::from_iter(nodes);
+        let is_free = nodes.iter().all(|own| own.obstacles.is_empty());
+        let status = if is_free {
+            Status::UnderWay
         } else {
-            Self::new(Status::Hindered, reason).then(Outlook::Manual)
-        }
+            Status::Obstructed
+        };
+        Self::new(status, reason).with_nodes(nodes)
     }
 
-    pub(crate) fn then(mut self, outlook: impl Into<Option<Outlook>>) -> Self {
-        self.outlook = outlook.into();
+    pub(crate) fn with_aside(mut self, aside: impl Into<Option<Aside>>) -> Self {
+        self.aside = aside.into();
         self
     }
 
@@ -73,51 +74,29 @@ impl Analysis {
         self
     }
 
+    /// Names what a forecast watches for, unless the goal is settled.
+    pub(crate) fn towards(mut self, goal: Goal) -> Self {
+        self.goal = self.is_open().then_some(goal);
+        self
+    }
+
     /// The analysis of an entry as that of a goal which waits for the entry's commit.
     pub(crate) fn of_dependent(self, index: u64) -> Self {
-        if self.status == Status::Unknown {
-            return self;
-        }
+        let reason = match self.status {
+            Status::Unknown => return self,
+            Status::Failed => Reason::OldEntry(index, Box::new(self.reason)),
+            _ => Reason::Uncommitted(index, Box::new(self.reason)),
+        };
         Self {
-            reason: Reason::Uncommitted(index, Box::new(self.reason)),
+            reason,
+            aside: None,
+            goal: None,
             ..self
         }
     }
 
-    /// Whether the goal has not been reached, but still can be.
+    /// Whether the goal has neither been reached nor failed.
     pub(crate) fn is_open(&self) -> bool {
-        matches!(
-            self.status,
-            Status::Blocked | Status::Hindered | Status::UnderWay
-        )
-    }
-
-    /// Offers to remove the obstacles of the nodes, and says how many repairs it takes until the faults leave `enough` for the goal.
-    pub(crate) fn with_repairs(
-        mut self,
-        moment: Moment<'_>,
-        enough: impl Fn(Faults<'_>) -> bool,
-    ) -> Self {
-        self.repairs = repair::repairs(moment, &self.nodes);
-        self.outlook = repair::needed(moment, &self.repairs, enough).or(self.outlook);
-        self
-    }
-
-    /// Adds that a new election follows without a repair, if a single one would do.
-    pub(crate) fn or_successor(self) -> Self {
-        match self.outlook {
-            Some(Outlook::OneRepair | Outlook::AnyRepair) => self.then(Outlook::RepairOrSuccessor),
-            _ => self,
-        }
-    }
-
-    /// Offers to remove the obstacles of the nodes, although the goal may be reached without that.
-    pub(crate) fn with_optional_repairs(mut self, moment: Moment<'_>, outlook: Outlook) -> Self {
-        self.repairs = repair::repairs(moment, &self.nodes);
-        if !self.repairs.is_empty() {
-            self.status = Status::Hindered;
-            self.outlook = Some(outlook);
-        }
-        self
+        matches!(self.status, Status::Obstructed | Status::UnderWay)
     }
 }

@@ -2,31 +2,40 @@
 
 use bytes::Bytes;
 use glassraft_base::{Micros, NodeId};
-use glassraft_world::{Action, EventId};
+use glassraft_world::EventId;
 
+use crate::forecast::{Forecast, Goal};
 use crate::obstacle::Obstacle;
 use crate::question::Question;
 use crate::reason::Reason;
 
-/// The answer to a question: a claim, the reason for it, and what would change it.
+/// The answer to a question: a claim and the reason for it, and perhaps a forecast.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answer {
     pub question: Question,
     pub status: Status,
     pub claim: Claim,
     pub reason: Reason,
-    pub outlook: Option<Outlook>,
+    pub aside: Option<Aside>,
     /// What each node concerned contributes, by ascending number.
     pub nodes: Vec<NodeReason>,
-    /// The repairs that would help, at most one for each node.
-    pub repairs: Vec<Repair>,
     /// The entries that the answer is about, as node and index.
     pub entries: Vec<(NodeId, u64)>,
     /// The event that has brought about what is asked, if that is known.
     pub cause: Option<EventId>,
+    /// What a [`Forecaster`](crate::Forecaster) has found. [`why`](crate::why) leaves it empty.
+    pub forecast: Option<Forecast>,
+    /// What a forecast watches for; `None` if there is nothing to wait for.
+    pub(crate) goal: Option<Goal>,
 }
 
 impl Answer {
+    /// Whether the answer is about something that may still happen.
+    #[must_use]
+    pub fn may_have_forecast(&self) -> bool {
+        self.goal.is_some()
+    }
+
     /// The directions of the links that are in the way, as sender and receiver.
     #[must_use]
     pub fn wires(&self) -> Vec<(NodeId, NodeId)> {
@@ -38,13 +47,11 @@ impl Answer {
 /// How far the goal of a question is. The variants are in the order in which questions are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
-    /// The goal will not be reached while the obstacles remain.
-    Blocked,
-    /// Something is in the way, but the cluster may get round it, for example with another leader.
-    Hindered,
-    /// The goal will never be reached.
-    Impossible,
-    /// The goal needs only time.
+    /// An obstacle is in the way. Whether the cluster gets round it, only a forecast tells.
+    Obstructed,
+    /// What was attempted has ended without success.
+    Failed,
+    /// The goal does not hold yet, and no obstacle is in its way.
     UnderWay,
     /// The goal holds.
     Reached,
@@ -77,7 +84,7 @@ pub enum Claim {
 
     /// The entry at this index is committed.
     Committed(u64),
-    /// The entry at this index is not committed, but still may be.
+    /// The entry at this index is not committed so far.
     NotCommitted(u64),
     /// The entry is still in a log, but can never be committed.
     Lost(u64),
@@ -90,6 +97,8 @@ pub enum Claim {
     Unchanged(Bytes),
     /// This node's catalog lacks a committed change of the key.
     Behind(NodeId),
+    /// This server of Redis has another value than the primary, and is not merely behind it.
+    Differs(NodeId),
 
     /// A client has no response yet.
     Waits,
@@ -105,76 +114,38 @@ pub enum Claim {
     GotNoAnswer,
 }
 
-/// What would change an answer, or what follows from it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outlook {
-    /// The only repair that is offered is enough.
-    OneRepair,
-    /// Each of the repairs is enough by itself.
-    AnyRepair,
-    /// Any two of the repairs are enough.
-    AnyTwoRepairs,
-    /// The repairs are enough together.
-    AllRepairs,
-    /// One repair is enough, and without it another node will be elected.
-    RepairOrSuccessor,
-    /// The repairs would help, but so might waiting.
-    RepairOrWait,
-    /// No fault is in the way.
-    Time,
+/// A further fact that is worth knowing beside the reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Aside {
     /// The nodes send nothing, or never time out, unless the user tells them to.
     Manual,
 
-    /// This node's election timer is the next to expire.
-    NextTimeout { node: NodeId, in_us: Micros },
-    /// The next timeout starts this term.
-    NextTerm(u64),
     /// The leader's heartbeats restart the election timers of all running voters.
     Heartbeats,
     /// This former leader has not heard of the later term.
     OldLeader(NodeId),
-    /// This node has also stood, with a log that was less up-to-date than the leader's.
+    /// This node has stood in the leader's term, with a log that was less up-to-date.
     OutdatedRival(NodeId),
-    /// This node has stood in the same term.
+    /// This node has stood in the leader's term.
     OutvotedRival(NodeId),
-    /// A candidate without a quorum starts one election after another.
-    KeepsStanding,
     /// The voter has also refused this candidate of the same term.
     AlsoRefused(NodeId),
 
-    /// Every future leader will have the entry.
+    /// Raft's Leader Completeness Property holds for the entry.
     Permanent,
-    /// The entry will be committed together with the leader's next one.
-    NextEntryCommits,
-    /// The entry is lost once the leader commits an entry of its own term.
-    NextCommitOverrules,
-    /// The nodes that have the entry delete it when a leader reaches them.
-    WillBeDeleted,
     /// The entry was never committed, so no client was told that it had succeeded.
     NoPromise,
 
-    /// The entry with this index wrote the key earlier.
+    /// The value that the last change has replaced came from the entry with this index.
     Replaces(u64),
     /// The value that was read had already been replaced at another node.
     Stale,
-    /// The client waits until it gives up.
-    ClientGivesUp,
     /// The client has given up, but its write is committed.
     WriteCommitted,
-    /// The client has given up, but its write may still be committed.
-    WriteUndecided,
-    /// The client has given up, and its write can never be committed.
+    /// The client has given up, and a conflicting entry is committed.
     WriteLost,
-}
-
-/// The ordinary actions that remove the obstacles of one node.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Repair {
-    pub node: NodeId,
-    /// The actions, in the order in which to take them.
-    pub actions: Vec<Action>,
-    /// All obstacles that the actions remove, beginning with the node's own.
-    pub removes: Vec<Obstacle>,
+    /// The server of Redis that executed the write has since copied all data from this primary, and no longer has the value.
+    Resynchronised(NodeId, NodeId),
 }
 
 /// What one node contributes to an answer.
@@ -242,6 +213,8 @@ impl NodeReason {
             | P::VotedForRival(_)
             | P::StandsItself
             | P::Refused
+            | P::Ignored
+            | P::Wiped
             | P::MessageLost
             | P::LogAhead
             | P::LogBehind
@@ -273,6 +246,8 @@ pub enum Mark {
 pub enum Part {
     /// An obstacle keeps the node from doing its part.
     Obstructed(Obstacle),
+    /// The node is down, and its disk has been wiped.
+    Wiped,
     /// The node runs, and reaches the node that the answer is about.
     Running,
     /// The node has no vote, and counts towards no quorum.
@@ -306,11 +281,13 @@ pub enum Part {
     StandsItself,
     /// The node has refused its vote.
     Refused,
+    /// The node has received the candidate's request, and has not replied.
+    Ignored,
     /// The node's log is more up-to-date than the candidate's.
     LogAhead,
     /// The node cannot win, because too many logs are more up-to-date than its own.
     LogBehind,
-    /// The node ignores candidates, because it has recently heard from this leader.
+    /// The node still takes this node for the leader.
     TrustsLeader(NodeId),
     /// The node has moved on to this later term.
     LaterTerm(u64),

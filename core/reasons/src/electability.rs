@@ -1,20 +1,19 @@
-//! Which nodes could win an election, now or after some repairs.
+//! Which nodes could win an election, as the logs and the faults are now.
 
 use std::cmp::Reverse;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::{configuration_of, has_majority};
 use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::MessageKind;
 
-use crate::obstacle::{Faults, Obstacle};
+use crate::obstacle::{Obstacle, can_store, round_trip};
 use crate::question::{Moment, end_of_log};
 use crate::quorum::{has_quorum, is_up, reaches};
 use crate::refusal::log_ahead;
 
 /// Whether a voter's log and configuration allow it to vote for a candidate.
 pub(crate) fn accepts(frame: &Frame, voter: NodeId, candidate: &NodeFrame) -> bool {
-    frame.node(voter).is_some_and(|own| {
+    frame.node(voter).is_none_or(|own| {
         log_ahead(end_of_log(frame, own), end_of_log(frame, candidate)).is_none()
             && !frame.excludes(voter, candidate)
     })
@@ -36,24 +35,25 @@ fn stands(node: &NodeFrame) -> bool {
 }
 
 /// Whether a node would win if it were the only candidate of a new term.
-pub(crate) fn is_electable(faults: Faults<'_>, candidate: &NodeFrame) -> bool {
+pub(crate) fn is_electable(moment: Moment<'_>, candidate: &NodeFrame) -> bool {
     let node = candidate.node;
     stands(candidate)
-        && faults.can_store(node, node)
+        && can_store(moment, node, node)
         && has_majority(&candidate.configuration, |voter| {
-            faults.can_store(node, voter) && accepts(faults.moment.frame, voter, candidate)
+            can_store(moment, node, voter) && accepts(moment.frame, voter, candidate)
         })
 }
 
-pub(crate) fn has_electable_node(faults: Faults<'_>) -> bool {
-    faults.moment.nodes().any(|own| is_electable(faults, own))
+/// Whether any node would win an election.
+#[must_use]
+pub fn has_electable_node(moment: Moment<'_>) -> bool {
+    moment.nodes().any(|own| is_electable(moment, own))
 }
 
-/// The node that needs the fewest repairs to be elected, or `None` if no repairs would be enough.
+/// The node with the fewest obstacles to its election, or `None` if the logs and the configurations allow none to win.
 pub(crate) fn best_candidate(moment: Moment<'_>) -> Option<&NodeFrame> {
-    let faults = Faults::of(moment);
     let costs = moment.nodes().filter(|own| stands(own)).filter_map(|own| {
-        let obstacles = |voter| faults.round_trip(own.node, voter);
+        let obstacles = |voter| round_trip(moment, own.node, voter);
         let may_vote = |voter| {
             accepts(moment.frame, voter, own)
                 && !obstacles(voter).contains(&Obstacle::Removed(voter))
@@ -67,8 +67,8 @@ pub(crate) fn best_candidate(moment: Moment<'_>) -> Option<&NodeFrame> {
             (voters.len() / 2 + 1).saturating_sub(counted.count())
         };
         let cost = (
-            !is_electable(faults, own),
-            ready(&|voter| faults.can_store(own.node, voter)),
+            !is_electable(moment, own),
+            ready(&|voter| can_store(moment, own.node, voter)),
             !is_up(moment.frame, own.node),
             ready(&|voter| obstacles(voter).is_empty()),
             own.role() != Some(Role::Candidate),
@@ -77,48 +77,6 @@ pub(crate) fn best_candidate(moment: Moment<'_>) -> Option<&NodeFrame> {
         Some((cost, own))
     });
     costs.min_by_key(|(cost, _)| *cost).map(|(_, own)| own)
-}
-
-/// Whether it is certain that no leader will work until something is repaired, given that no node is electable now. A leader without a
-/// quorum can still change logs and configurations, and so can a message that is on its way.
-pub(crate) fn stays_leaderless(moment: Moment<'_>) -> bool {
-    let faults = Faults::of(moment);
-    let reaches_quorum = |own: &NodeFrame| {
-        has_majority(&own.configuration, |voter| {
-            faults.can_reply(own.node, voter)
-        })
-    };
-    let logs_may_change = moment.running().any(|own| {
-        own.role() == Some(Role::Leader)
-            || may_have_won(moment, own)
-            || own.applied_index() < own.commit
-    }) || moment.frame.in_flight.iter().any(|flight| {
-        let kind = flight.packet.kind;
-        (kind.is_from_leader() || kind == MessageKind::VoteResponse)
-            && is_up(moment.frame, flight.packet.to)
-    });
-    !logs_may_change || has_settled_members(moment) && !moment.running().any(reaches_quorum)
-}
-
-/// Whether a quorum may have voted for a candidate, which does not know it yet.
-pub(crate) fn may_have_won(moment: Moment<'_>, node: &NodeFrame) -> bool {
-    let may_have_voted =
-        |voter: &NodeFrame| voter.term > node.term || voter.vote == Some(node.node);
-    node.role() == Some(Role::Candidate)
-        && has_majority(&node.configuration, |voter| {
-            moment.node(voter).is_some_and(may_have_voted)
-        })
-}
-
-/// Whether all nodes use the same configuration, and no log has another one that is yet to take effect.
-pub(crate) fn has_settled_members(moment: Moment<'_>) -> bool {
-    let Some(first) = moment.running().next() else {
-        return true;
-    };
-    moment.nodes().all(|own| {
-        let is_outsider = own.role().is_none() && !first.configuration.is_voter(own.node);
-        is_outsider || own.configuration == first.configuration && !is_reconfiguring(own)
-    })
 }
 
 /// Whether a node's log has a configuration that it has not applied.

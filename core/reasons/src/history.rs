@@ -2,7 +2,9 @@
 
 use glassraft_base::NodeId;
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, Packet};
+use glassraft_world::{
+    Action, Event, EventId, EventKind, Milestone, NodeEvent, Note, Packet, founded_cluster,
+};
 
 use crate::question::Moment;
 
@@ -36,6 +38,33 @@ impl<'a> Moment<'a> {
         })
     }
 
+    /// The milestones that the nodes of Redis, ZooKeeper or Consul have recently reached, the oldest first.
+    pub(crate) fn milestones(
+        self,
+    ) -> impl DoubleEndedIterator<Item = (EventId, NodeId, Milestone)> {
+        self.recent().flat_map(|(id, event)| {
+            milestones(event).map(move |(node, reached)| (id, node, reached))
+        })
+    }
+
+    /// Whether the recent events are all that the run has had.
+    pub(crate) fn sees_whole_run(self) -> bool {
+        self.frame.events <= MAX_LOOK_BACK
+    }
+
+    /// The recent event in which the user has last emptied the disk of a node, and whether a new cluster was started on it.
+    pub(crate) fn last_reset(self, node: NodeId) -> Option<(EventId, bool)> {
+        self.recent()
+            .rev()
+            .find_map(|(id, event)| match &event.kind {
+                EventKind::Acted { node: own, action } if *own == node => {
+                    let is_founded = founded_cluster(action).is_some();
+                    (is_founded || **action == Action::Wipe { node }).then_some((id, is_founded))
+                }
+                _ => None,
+            })
+    }
+
     /// The cause of an event, the cause of that, and so on for a few events.
     pub(crate) fn causes(self, id: EventId) -> impl Iterator<Item = &'a Event> {
         let cause_of = move |event: &&'a Event| self.trace.get(event.cause()?);
@@ -59,6 +88,14 @@ impl<'a> Moment<'a> {
             sent.into_iter().chain(waiting)
         })
     }
+}
+
+/// The milestones that an event carries, each with its node. The last event of a step has all of that step's.
+pub fn milestones(event: &Event) -> impl DoubleEndedIterator<Item = (NodeId, Milestone)> {
+    event.notes().iter().filter_map(|note| match *note {
+        Note::Milestone(node, milestone) => Some((node, milestone)),
+        _ => None,
+    })
 }
 
 /// The entries that a node appends in an event.

@@ -12,43 +12,58 @@
 //! | the response to a read | a running node; a leader that has committed in its term; a quorum's confirmation |
 //!
 //! All goals end in the same question: what stops a round trip between two nodes? `obstacle.rs` answers that, and knows the repair of
-//! each [`Obstacle`]. A new kind of fault therefore needs one more obstacle there, and its words in `text/obstacles.rs`.
+//! each [`Obstacle`]. A new kind of fault therefore needs one more obstacle there, and its words in `text/`.
 //!
-//! An [`Answer`] is data, which `text/` puts into words for both the console and the app. Its [`Status`] is a prediction, and
-//! `tests/native/explanation/why/experiment.rs` tests it by running copies of random worlds with and without the repairs.
+//! An [`Answer`] is data, which `text/` puts into words for both the console and the app. Three rules keep it true:
 //!
-//! Captions, steps and outcomes share the parts that they need: [`quorum`] says why a majority is missing, [`refusal()`] why a vote is
-//! refused, and [`commit_need()`] what a commit waits for.
+//! - **The future is observed.** [`why`] states only the present and the past. What waiting or a repair would do, a [`Forecaster`] finds
+//!   out in copies of the world.
+//! - **The past comes from events.** A reason names a cause only if the trace has the event in which it happened.
+//! - **Each system has its own rules.** `own_rules.rs` lists the reasons that do not depend on Raft's.
+//!
+//! `tests/native/explanation/why/` carries out every forecast in random runs, and confirms each claim about the past from the trace.
+//!
+//! Captions, steps and outcomes share the definitions: [`quorum`] says who reaches whom, [`working_in`] which leader works, [`split_vote()`]
+//! when the votes are split, [`refusal()`] why a vote is refused, and [`commit_need()`] what a commit waits for.
 
 mod analysis;
 mod answer;
 mod commit_need;
 mod electability;
 mod entry_id;
+mod forecast;
 mod goals;
 mod history;
 mod leadership;
 mod listing;
 mod obstacle;
+mod own_rules;
 mod question;
 pub mod quorum;
 mod reason;
 pub mod redis;
 mod refusal;
-mod repair;
+mod split_vote;
 mod tally;
 mod text;
 
-pub use answer::{Answer, Claim, Mark, NodeReason, Outlook, Part, Repair, Status};
+pub use answer::{Answer, Aside, Claim, Mark, NodeReason, Part, Status};
 pub use commit_need::{CommitNeed, commit_need};
-pub use electability::is_outdated;
+pub use electability::{has_electable_node, is_outdated};
+pub use entry_id::is_left_behind;
+pub use forecast::{
+    Ending, Forecast, Forecaster, MAX_FORECAST_EVENTS, MAX_FORECAST_US, Repair, RepairKind,
+    forecast,
+};
 pub use goals::request::is_timeout;
-pub use goals::why;
-pub use history::MAX_LOOK_BACK;
+pub use goals::{have_same_timeouts, why};
+pub use history::{MAX_LOOK_BACK, milestones};
+pub use leadership::working_in;
 pub use listing::{MAX_QUESTIONS, latest_request, questions};
 pub use obstacle::Obstacle;
 pub use question::{Moment, Question, UnknownSubject};
-pub use reason::{Candidacy, Reason, Unknown};
+pub use reason::{Candidacy, Reason, RedisReason, Unknown};
 pub use refusal::{Refusal, refusal};
+pub use split_vote::split_vote;
 pub use tally::Tally;
 pub use text::{is_book, value_with_key};

@@ -47,7 +47,7 @@ pub fn questions(moment: Moment<'_>) -> Vec<Answer> {
     // Without a leader, everything else is stuck for that reason.
     answers.sort_by_key(|answer| {
         let is_root = answer.question == Question::Leader && answer.status < Status::Reached;
-        (answer.status.max(Status::Hindered), !is_root)
+        (answer.status, !is_root)
     });
     answers.truncate(MAX_QUESTIONS);
     answers
@@ -150,7 +150,7 @@ fn about_votes(moment: Moment<'_>) -> Option<Answer> {
         .filter(|own| own.vote.is_none() || own.leader.is_none());
     let mut answers = undecided.filter_map(|own| why(moment, &Question::Vote(own.node)).ok());
     answers.find(|answer| match answer.claim {
-        Claim::NotElected(_) => has_leader && answer.status == Status::Hindered,
+        Claim::NotElected(_) => has_leader && answer.status == Status::Obstructed,
         Claim::Refused { .. } => true,
         _ => false,
     })

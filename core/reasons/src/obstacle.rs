@@ -9,9 +9,7 @@ use glassraft_world::{
 };
 
 use crate::question::Moment;
-
-/// A link loses every message at this rate.
-const ALL_PPM: u32 = 1_000_000;
+use crate::quorum::{ALL_PPM, is_open, reaches};
 
 /// A link with less bandwidth than this, in bytes per second, counts as slow.
 const NARROW_BYTES_PER_S: u32 = 100_000;
@@ -23,6 +21,8 @@ pub enum Obstacle {
     Removed(NodeId),
     /// The node has crashed or halted.
     Down(NodeId),
+    /// The node has been added as a member, but has never been started.
+    NeverStarted(NodeId),
     /// The node's process is paused.
     Paused(NodeId),
     /// This direction of a link is cut. `both_ways` says whether the other one is, too.
@@ -68,6 +68,7 @@ impl Obstacle {
         match self {
             Self::Removed(_)
             | Self::Down(_)
+            | Self::NeverStarted(_)
             | Self::Paused(_)
             | Self::Cut { .. }
             | Self::FullDisk(_)
@@ -106,6 +107,7 @@ impl Obstacle {
         vec![match self {
             Self::Removed(_) => return Vec::new(),
             Self::Down(node) => Action::Restart { node },
+            Self::NeverStarted(node) => Action::Join { node },
             Self::Paused(node) => Action::Resume { node },
             Self::Cut { from, to, .. } => link(from, to, LinkChange::Cut(false)),
             Self::FullDisk(node) => disk(node, DiskChange::Full(false)),
@@ -145,109 +147,103 @@ impl Obstacle {
     }
 }
 
-/// The faults of a moment, as they are or as they would be after some repairs.
-#[derive(Clone, Copy)]
-pub(crate) struct Faults<'a> {
-    pub(crate) moment: Moment<'a>,
-    pub(crate) repaired: &'a [Obstacle],
+/// What keeps a peer from receiving a request of `sender`, storing it and replying, the lasting obstacles first. The obstacles of the
+/// sender itself are those of its round trip with itself.
+pub(crate) fn round_trip(moment: Moment<'_>, sender: NodeId, peer: NodeId) -> Vec<Obstacle> {
+    let mut obstacles = at_node(moment, peer);
+    if sender != peer {
+        obstacles.extend(on_link(moment, sender, peer));
+        obstacles.extend(on_link(moment, peer, sender));
+    }
+    obstacles.sort_by_key(|obstacle| !obstacle.is_lasting());
+    obstacles
 }
 
-impl<'a> Faults<'a> {
-    pub(crate) fn of(moment: Moment<'a>) -> Self {
-        Self {
-            moment,
-            repaired: &[],
-        }
-    }
+/// Whether a peer can store a request of `sender` and reply, however late.
+pub(crate) fn can_store(moment: Moment<'_>, sender: NodeId, peer: NodeId) -> bool {
+    reaches(moment.frame, sender, peer)
+        && moment.node(peer).is_some_and(|own| !own.machine.disk_full)
+}
 
-    /// What keeps a peer from receiving a request of `sender`, storing it and replying, the lasting obstacles first. The obstacles of
-    /// the sender itself are those of its round trip with itself.
-    pub(crate) fn round_trip(self, sender: NodeId, peer: NodeId) -> Vec<Obstacle> {
-        let mut obstacles = self.at_node(peer);
-        if sender != peer {
-            obstacles.extend(self.on_link(sender, peer));
-            obstacles.extend(self.on_link(peer, sender));
+/// The obstacles of all nodes, links and messages.
+pub(crate) fn all_obstacles(moment: Moment<'_>) -> Vec<Obstacle> {
+    let mut all = Vec::new();
+    for own in moment.nodes().filter(|own| own.state != NodeState::Removed) {
+        all.extend(at_node(moment, own.node));
+        all.extend(of_timer(moment, own));
+        all.extend(never_started(moment, own).map(Obstacle::NeverStarted));
+        for other in moment.nodes().filter(|it| it.node != own.node) {
+            all.extend(on_link(moment, own.node, other.node));
         }
-        obstacles.retain(|obstacle| !self.repaired.contains(obstacle));
-        obstacles.sort_by_key(|obstacle| !obstacle.is_lasting());
-        obstacles
     }
+    all.extend(held(moment, |_| true));
+    all.sort_by_key(|obstacle| !obstacle.is_lasting());
+    all
+}
 
-    /// Whether a peer can store a request of `sender` and reply, however late.
-    pub(crate) fn can_store(self, sender: NodeId, peer: NodeId) -> bool {
-        let obstacles = self.round_trip(sender, peer);
-        !obstacles.iter().any(|obstacle| obstacle.is_lasting())
-    }
+/// The voters in a node's configuration that do not exist yet.
+pub(crate) fn never_started<'a>(
+    moment: Moment<'a>,
+    node: &'a NodeFrame,
+) -> impl Iterator<Item = NodeId> + 'a {
+    let voters = node.configuration.voters.iter().copied();
+    voters.filter(move |voter| moment.node(*voter).is_none())
+}
 
-    /// Whether a peer can reply to a heartbeat of `sender`, however late.
-    pub(crate) fn can_reply(self, sender: NodeId, peer: NodeId) -> bool {
-        let obstacles = self.round_trip(sender, peer);
-        !obstacles.iter().any(|obstacle| obstacle.stops_messages())
+fn at_node(moment: Moment<'_>, node: NodeId) -> Vec<Obstacle> {
+    let Some(own) = moment.node(node) else {
+        return vec![Obstacle::NeverStarted(node)];
+    };
+    if own.state == NodeState::Removed {
+        return vec![Obstacle::Removed(node)];
     }
+    let mut obstacles = Vec::from_iter(absence(own));
+    if own.machine.disk_full {
+        obstacles.push(Obstacle::FullDisk(node));
+    }
+    let sync = own.machine.sync_latency.unwrap_or(moment.setup.disk.sync);
+    if is_slow(moment, sync.max_us, usual_sync(moment).max_us) {
+        obstacles.push(Obstacle::SlowDisk(node));
+    }
+    obstacles
+}
 
-    /// Whether messages get from one node to another. Neither has to be running.
-    pub(crate) fn is_open(self, from: NodeId, to: NodeId) -> bool {
-        let mut obstacles = self.on_link(from, to).into_iter();
-        from == to || obstacles.all(|it| !it.is_lasting() || self.repaired.contains(&it))
+/// The obstacles in one direction of a link.
+pub(crate) fn on_link(moment: Moment<'_>, from: NodeId, to: NodeId) -> Vec<Obstacle> {
+    let links = &moment.frame.links;
+    let link = links.get(from, to);
+    let network = &moment.setup.network;
+    let mut obstacles = Vec::new();
+    if link.cut {
+        let both_ways = links.get(to, from).cut;
+        obstacles.push(Obstacle::Cut {
+            from,
+            to,
+            both_ways,
+        });
     }
+    if link.loss_ppm.unwrap_or(network.loss_ppm) > 0 {
+        let loses_all = link.loss_ppm == Some(ALL_PPM);
+        obstacles.push(Obstacle::Lossy {
+            from,
+            to,
+            loses_all,
+        });
+    }
+    let latency = link.latency.unwrap_or(network.latency);
+    let bandwidth = link.bandwidth_bytes_per_s;
+    let bandwidth = bandwidth.unwrap_or(network.bandwidth_bytes_per_s);
+    if is_slow(moment, latency.max_us, usual_latency(moment).max_us)
+        || (1..NARROW_BYTES_PER_S).contains(&bandwidth)
+    {
+        obstacles.push(Obstacle::SlowLink { from, to });
+    }
+    obstacles
+}
 
-    fn at_node(self, node: NodeId) -> Vec<Obstacle> {
-        let Some(own) = self.moment.node(node) else {
-            return vec![Obstacle::Removed(node)];
-        };
-        if own.state == NodeState::Removed {
-            return vec![Obstacle::Removed(node)];
-        }
-        let mut obstacles = Vec::from_iter(absence(own));
-        if own.machine.disk_full {
-            obstacles.push(Obstacle::FullDisk(node));
-        }
-        let sync = own.machine.sync_latency;
-        let sync = sync.unwrap_or(self.moment.setup.disk.sync);
-        if self.is_slow(sync.max_us, usual_sync(self.moment).max_us) {
-            obstacles.push(Obstacle::SlowDisk(node));
-        }
-        obstacles
-    }
-
-    /// The obstacles in one direction of a link.
-    pub(crate) fn on_link(self, from: NodeId, to: NodeId) -> Vec<Obstacle> {
-        let links = &self.moment.frame.links;
-        let link = links.get(from, to);
-        let network = &self.moment.setup.network;
-        let mut obstacles = Vec::new();
-        if link.cut {
-            let both_ways = links.get(to, from).cut;
-            obstacles.push(Obstacle::Cut {
-                from,
-                to,
-                both_ways,
-            });
-        }
-        let loss_ppm = link.loss_ppm.unwrap_or(network.loss_ppm);
-        if loss_ppm > 0 {
-            let loses_all = loss_ppm >= ALL_PPM;
-            obstacles.push(Obstacle::Lossy {
-                from,
-                to,
-                loses_all,
-            });
-        }
-        let latency = link.latency.unwrap_or(network.latency);
-        let bandwidth = link.bandwidth_bytes_per_s;
-        let bandwidth = bandwidth.unwrap_or(network.bandwidth_bytes_per_s);
-        if self.is_slow(latency.max_us, usual_latency(self.moment).max_us)
-            || (1..NARROW_BYTES_PER_S).contains(&bandwidth)
-        {
-            obstacles.push(Obstacle::SlowLink { from, to });
-        }
-        obstacles
-    }
-
-    /// Whether a duration is longer than usual, and long enough to matter beside a heartbeat interval.
-    fn is_slow(self, longest_us: Micros, usual_us: Micros) -> bool {
-        longest_us > usual_us && longest_us >= self.moment.setup.options.tick_us
-    }
+/// Whether a duration is longer than usual, and long enough to matter beside a heartbeat interval.
+fn is_slow(moment: Moment<'_>, longest_us: Micros, usual_us: Micros) -> bool {
+    longest_us > usual_us && longest_us >= moment.setup.options.tick_us
 }
 
 /// Why a node handles no messages at all.
@@ -289,17 +285,22 @@ pub(crate) fn held_between(
     other: NodeId,
     wanted: impl Fn(&Packet) -> bool,
 ) -> Vec<Obstacle> {
+    held(moment, |packet| {
+        let ends = (packet.from, packet.to);
+        (ends == (one, other) || ends == (other, one)) && wanted(packet)
+    })
+}
+
+fn held(moment: Moment<'_>, wanted: impl Fn(&Packet) -> bool) -> Vec<Obstacle> {
     let held = moment.frame.in_flight.iter().filter(|flight| {
-        let ends = (flight.packet.from, flight.packet.to);
-        // A message that has been released to a paused node looks the same, but only waits for that node.
-        let is_paused = |node| {
-            moment
-                .node(node)
-                .is_some_and(|own| matches!(own.state, NodeState::Paused(_)))
-        };
+        let Packet { from, to, .. } = flight.packet;
+        // A message looks the same if it waits for a paused node, or if TCP keeps it until a link works again.
+        let is_paused = moment
+            .node(to)
+            .is_some_and(|own| matches!(own.state, NodeState::Paused(_)));
         flight.arrives_at.is_none()
-            && !is_paused(flight.packet.to)
-            && (ends == (one, other) || ends == (other, one))
+            && !is_paused
+            && is_open(moment.frame, from, to)
             && wanted(&flight.packet)
     });
     let obstacles = held.map(|flight| Obstacle::Held {

@@ -27,10 +27,8 @@ pub enum UnknownSubject {
     Node(NodeId),
     /// No log has an entry at this index, or has recently had one.
     Entry(u64),
-    /// No recent request has this number.
+    /// No request has this number.
     Request(RequestId),
-    /// No catalog has this key, and no recent entry writes it.
-    Key(Bytes),
 }
 
 /// A moment of a run.

@@ -6,11 +6,30 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 
 use crate::tally::Tally;
 
+/// A link loses every message at this rate.
+pub(crate) const ALL_PPM: u32 = 1_000_000;
+
+/// Whether messages get from one node to another, because that direction of their link is neither cut nor loses all of them. Neither node
+/// has to be running.
+#[must_use]
+pub fn is_open(frame: &Frame, from: NodeId, to: NodeId) -> bool {
+    let link = frame.links.get(from, to);
+    from == to || !link.cut && link.loss_ppm != Some(ALL_PPM)
+}
+
+/// Whether any link lets no message through in one of its directions.
+#[must_use]
+pub fn has_broken_link(frame: &Frame) -> bool {
+    frame
+        .links
+        .iter()
+        .any(|(from, to, _)| !is_open(frame, from, to))
+}
+
 /// Whether a node can get a reply from another.
 #[must_use]
 pub fn reaches(frame: &Frame, from: NodeId, to: NodeId) -> bool {
-    is_up(frame, to)
-        && (from == to || !frame.links.get(from, to).cut && !frame.links.get(to, from).cut)
+    is_up(frame, to) && is_open(frame, from, to) && is_open(frame, to, from)
 }
 
 /// Whether a node is neither down nor paused.
@@ -47,7 +66,7 @@ pub fn with_quorum(frame: &Frame) -> Vec<NodeId> {
 pub enum NoQuorum {
     /// Too few voters are running.
     TooFew(Tally),
-    /// Enough voters are running, but links between them are cut.
+    /// Enough voters are running, but links between them are broken.
     Divided,
 }
 
@@ -66,10 +85,9 @@ pub fn no_quorum(frame: &Frame) -> Option<NoQuorum> {
     } else {
         newest
     };
-    let is_cut = frame.links.iter().any(|(.., link)| link.cut);
     shortfall(&newest.configuration, |voter| is_up(frame, voter))
         .map(NoQuorum::TooFew)
-        .or(is_cut.then_some(NoQuorum::Divided))
+        .or(has_broken_link(frame).then_some(NoQuorum::Divided))
 }
 
 /// The voters that a node reaches, if they are no majority.

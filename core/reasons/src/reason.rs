@@ -1,5 +1,6 @@
 //! The reason in an answer: what follows the word "because".
 
+use bytes::Bytes;
 use glassraft_base::NodeId;
 
 use crate::obstacle::Obstacle;
@@ -23,10 +24,8 @@ pub enum Reason {
     },
     /// The servers of ZooKeeper choose the one with the newest history.
     NewestHistory,
-    /// The server of Redis has been the primary from the start.
-    FirstPrimary,
-    /// The sentinels of Redis have made the server the primary.
-    Promoted,
+    /// What the sentinels or the servers of Redis have done.
+    Redis(RedisReason),
 
     // Why none does.
     /// No node reaches a majority.
@@ -39,6 +38,8 @@ pub enum Reason {
     Deposed(NodeId, NodeId),
     /// The last leader has stepped down, because it had not heard from a quorum.
     Resigned(NodeId),
+    /// The last leader of Consul has stepped down, because its lease had run out.
+    LeaseExpired(NodeId),
     /// No election is under way, because no timer has expired.
     NoTimeoutYet,
     /// The candidate has so many of the votes of its voters.
@@ -61,18 +62,12 @@ pub enum Reason {
     LeaderStillTrusted(NodeId, Vec<NodeId>),
     /// The candidate's messages to these voters, or their votes, have been lost.
     VotesLost(NodeId, Vec<NodeId>),
-    /// The candidate can no longer get the votes that it needs in this term.
-    Unwinnable(NodeId, u64),
-    /// The candidates time out again before their votes arrive.
-    VotesTooLate,
-    /// This node cannot win, and keeps starting elections.
-    Disruptor(NodeId),
+    /// This node has already won the candidate's term.
+    TermWon(NodeId, u64),
     /// All nodes time out together, because their timeouts have no spread.
     SameTimeouts,
-    /// The servers of ZooKeeper, or the sentinels of Redis, have yet to agree on a successor.
+    /// The servers of ZooKeeper have yet to agree on a successor.
     SuccessorPending,
-    /// No sentinel of Redis reaches a majority of the others.
-    TooFewSentinels,
 
     // Why a node has voted, or has not.
     /// No node has asked the voter for its vote.
@@ -99,6 +94,10 @@ pub enum Reason {
     RequestLost(NodeId),
     /// The voter was down when the RequestVote of this candidate arrived.
     WasDown(NodeId),
+    /// This candidate has sent the voter no RequestVote that has arrived or was lost.
+    NotAsked(NodeId),
+    /// The voter granted its vote, but crashed before that was on its disk.
+    VoteNotSynced,
 
     // Why an entry is committed.
     /// This leader has learned that a quorum has stored the entry.
@@ -131,6 +130,14 @@ pub enum Reason {
     Overwritten(Vec<NodeId>),
     /// These nodes crashed before they had synced the entry.
     NotSynced(Vec<NodeId>),
+    /// The disks of these nodes were wiped.
+    Wiped(Vec<NodeId>),
+    /// These nodes began a new log, as members of a restored or new cluster.
+    NewCluster(Vec<NodeId>),
+    /// A majority of ZooKeeper has adopted the history of this later epoch, which lacks the entry.
+    LaterEpoch(u64),
+    /// These servers of ZooKeeper dropped the entry for the history of a later leader.
+    Truncated(Vec<NodeId>),
 
     // Why a node has its value.
     /// The entry at this index is the last committed write of the key.
@@ -143,6 +150,10 @@ pub enum Reason {
     NeverWritten,
     /// The entry at this index is not committed, for the inner reason.
     Uncommitted(u64, Box<Reason>),
+    /// The entry that had this index has been overruled or deleted, for the inner reason.
+    OldEntry(u64, Box<Reason>),
+    /// The value was in the backup from which the cluster was restored.
+    FromBackup,
     /// The node has not received the entry at this index yet.
     EntryUnderWay(NodeId, u64),
     /// The node has the entry at this index, but does not know that it is committed.
@@ -155,8 +166,6 @@ pub enum Reason {
     NoMember(NodeId),
     /// The links between a node and this leader are cut.
     CutOff(NodeId, NodeId),
-    /// Redis has no commit, and copies writes to the replicas afterwards.
-    Asynchronous,
 
     // Why a client waits.
     /// The node has not heard of the leader yet.
@@ -181,6 +190,8 @@ pub enum Reason {
     Confirming(NodeId),
     /// The node has applied the request's entry, and the client has yet to hear of it.
     ResponseUnderWay,
+    /// Another client is ahead in the queue of the lock with this name.
+    Queued(Bytes),
 
     // Why it got its answer.
     /// The request's entry at this index has been committed and applied.
@@ -189,14 +200,47 @@ pub enum Reason {
     ComparisonFailed(u64),
     /// A leader has confirmed with a quorum that it leads, and the node has applied all that was committed by then.
     ConfirmedRead,
+    /// The client has asked for this earlier revision.
+    PastRevision(i64),
     /// The node has answered from its own catalog.
     LocalRead(NodeId),
-    /// The node has answered with this error.
-    Error(NodeId, String),
+    /// The client has been told this error.
+    Error(String),
     /// The request's entry at this index was committed only after the client had given up.
     CommittedTooLate(u64),
     /// The client gave up or was ended before a response came.
     GaveUp,
+}
+
+/// A reason that only Redis has. A node stands for its server or its sentinel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RedisReason {
+    /// The server has been the primary from the start.
+    FirstPrimary,
+    /// The sentinels elected this one to lead a failover, and it chose the server.
+    ChosenByElected(NodeId),
+    /// A client told this sentinel to fail over, and it chose the server.
+    ChosenOnOrder(NodeId),
+    /// No sentinel reaches a majority of the others.
+    TooFewSentinels,
+    /// No sentinel regards the primary as down.
+    Unnoticed,
+    /// No sentinel knows of a quorum that regards the primary as down.
+    TooFewAgree,
+    /// No sentinel has won the votes to lead a failover.
+    NoSentinelElected,
+    /// This sentinel has found no replica that it could promote.
+    NoSuitableReplica(NodeId),
+    /// This sentinel is promoting this replica.
+    Promoting(NodeId, NodeId),
+    /// The server still acts as a primary, although this one has replaced it.
+    Replaced(NodeId),
+    /// The server has not copied the data of this primary.
+    NotCopied(NodeId),
+    /// None of the writes that the server has executed since it started is of the key.
+    Unwritten,
+    /// A primary does not wait for its replicas.
+    Asynchronous,
 }
 
 /// Why no reason is given.

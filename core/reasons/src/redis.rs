@@ -4,7 +4,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_redis::{RedisContents, SentinelContents, ServerContents};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 
-use crate::quorum::{is_up, reaches};
+use crate::quorum::{is_open, is_up, reaches};
 
 /// What a node of Redis holds.
 #[must_use]
@@ -25,9 +25,8 @@ fn sentinels_around(
 ) -> impl Iterator<Item = (NodeId, &SentinelContents)> {
     frame.nodes.iter().filter_map(move |other| {
         let own = contents(other)?;
-        let links = &frame.links;
         let runs = is_up(frame, other.node) || own.server.is_none();
-        (runs && !links.get(node, other.node).cut && !links.get(other.node, node).cut)
+        (runs && is_open(frame, node, other.node) && is_open(frame, other.node, node))
             .then_some((other.node, &own.sentinel))
     })
 }

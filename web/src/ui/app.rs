@@ -272,7 +272,7 @@ const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .button
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain .variables, \
     .lab-buttons button, .time-tools button, .program-output button, .headline .broken, \
-    .catalog-controls :is(button, label), .answer-buttons button, .repair, .reason-list button";
+    .catalog-controls :is(button, label), .answer-buttons button";
 
 fn listen_to_clicks() -> EventListener {
     EventListener::new(&window(), "click", |event| {

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use glassraft_base::RequestId;
-use glassraft_reasons::{Answer, Moment, Question, latest_request};
+use glassraft_reasons::{Answer, Moment, Question, forecast, latest_request};
 use glassraft_run::Run;
 use glassraft_world::EventId;
 
@@ -19,7 +19,10 @@ pub(super) fn why(run: &Run, args: &mut Arguments<'_>) -> LabResult {
     };
     args.end()?;
     match glassraft_reasons::why(Moment::of(run), &question) {
-        Ok(answer) => Ok(LabCommand::Answer(printed(&answer))),
+        Ok(mut answer) => {
+            answer.forecast = forecast(&answer, run);
+            Ok(LabCommand::Answer(printed(&answer)))
+        }
         Err(unknown) => Err(LabError::failed(unknown.wording().to_string())),
     }
 }
@@ -76,9 +79,6 @@ fn printed(answer: &Answer) -> String {
         let _ = write!(text, "{}: {}", own.node, own.label());
         if let Some(note) = own.note() {
             let _ = write!(text, ", {note}");
-        }
-        if let Some(repair) = answer.repairs.iter().find(|it| it.node == own.node) {
-            let _ = write!(text, " [{}]", repair.label());
         }
         text.push('\n');
     }

@@ -13,12 +13,10 @@ use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
 use super::requests::Requests;
-use super::rest::{
-    can_be_disturbed, has_rivals_apart, is_at_rest, is_cut, is_level, obstacle, sides,
-};
+use super::rest::{can_be_disturbed, has_rivals_apart, is_at_rest, is_level, obstacle, sides};
 use crate::fact::{Fact, sets_timeouts};
 use crate::narration::{Sentence, Tally, describe};
-use crate::quorum::{has_quorum, is_up, reaches, working_leader};
+use crate::quorum::{has_broken_link, has_quorum, is_up, reaches, working_leader};
 use crate::redis;
 use crate::stop::{Tampered, arrival};
 
@@ -206,7 +204,7 @@ impl Episode {
             return self.findings_without_leader(fates, answers, frame);
         };
         let has_new_leader = self.leader != leadership.present;
-        let is_healed = self.has_changed_links && !is_cut(frame);
+        let is_healed = self.has_changed_links && !has_broken_link(frame);
         // What Autopilot changes is a side effect, which does not replace the other findings.
         let (new_members, by_autopilot) = match (&self.members, &leadership.members) {
             (Some(before), Some(now)) if leader.has_consul() => (None, changed_voters(before, now)),

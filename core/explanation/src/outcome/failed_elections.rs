@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_reasons::is_outdated;
+use glassraft_reasons::split_vote;
+use glassraft_reasons::{have_same_timeouts, is_outdated};
 use glassraft_run::Frame;
 
 use super::finding::Cause;
 use super::rest::has_rivals_apart;
 use crate::fact::Fact;
 use crate::quorum::{reaches, working_leader};
-use crate::stop::split_vote;
 
 /// What has gone wrong in the elections since the user's last action.
 #[derive(Clone, Debug, Default)]
@@ -45,11 +45,7 @@ impl FailedElections {
         if has_rivals_apart(frame) {
             return vec![Cause::Links];
         }
-        let given = Vec::from_iter(frame.nodes.iter().map(|own| frame.given_timeouts(own.node)));
-        let are_equal = given
-            .iter()
-            .all(|range| *range == given[0] && range.is_some_and(|it| it.min_us == it.max_us));
-        if are_equal || 2 * self.early_timeouts >= terms {
+        if have_same_timeouts(frame) || 2 * self.early_timeouts >= terms {
             return vec![Cause::Timing];
         }
         let mut causes = Vec::new();

@@ -4,6 +4,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_world::{EventId, Packet};
 
 use crate::narration::{Sentence, Subject, Tally};
+use crate::quorum::NoQuorum;
 use crate::stop::{ReadResult, RefusedWrite, Tampered};
 
 /// How an episode has ended.
@@ -66,10 +67,8 @@ pub enum Finding {
     Acknowledged(Vec<Subject>, RedisFate),
     /// The leader does without these running nodes, although they reach a majority.
     Unreached(NodeId, Vec<NodeId>),
-    /// Too few voters are running.
-    TooFew(Tally),
-    /// Enough voters are running, but none reaches a majority.
-    Divided,
+    /// No node reaches a majority.
+    NoQuorum(NoQuorum),
     /// So many terms have begun in this time, without a lasting leader.
     Unstable {
         terms: u64,

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId};
+use glassraft_reasons::working_in;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::SystemKind;
 
 use super::finding::Finding;
 use crate::fact::is_configuration;
 use crate::narration::Subject;
-use crate::quorum::working_leader;
-use crate::redis::working_primary;
 
 /// The longest log whose writes are listed.
 const MAX_LISTED: u64 = 64;
@@ -42,11 +41,7 @@ impl Leadership {
     }
 
     pub(super) fn working<'a>(&self, frame: &'a Frame) -> Option<&'a NodeFrame> {
-        if self.system == SystemKind::Redis {
-            working_primary(frame)
-        } else {
-            working_leader(frame)
-        }
+        working_in(self.system, frame)
     }
 
     pub(super) fn has_changed(&self, frame: &Frame) -> bool {

@@ -7,7 +7,7 @@ use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
 use super::finding::Finding;
-use crate::quorum::{NoQuorum, has_quorum, is_up, no_quorum, reaches, with_quorum, working_leader};
+use crate::quorum::{has_quorum, is_open, is_up, no_quorum, reaches, with_quorum, working_leader};
 use crate::redis;
 
 /// Whether only heartbeats and hopeless elections are left. Phases, outcomes and the narrator all use this definition.
@@ -65,9 +65,7 @@ pub(super) fn leaderless<'a>(
 
 fn arrives(frame: &Frame, flight: &InFlightMessage) -> bool {
     let packet = &flight.packet;
-    flight.arrives_at.is_some()
-        && is_up(frame, packet.to)
-        && !frame.links.get(packet.from, packet.to).cut
+    flight.arrives_at.is_some() && is_up(frame, packet.to) && is_open(frame, packet.from, packet.to)
 }
 
 fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) -> bool {
@@ -80,7 +78,7 @@ fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) 
                 }
                 // Without a path for its acknowledgements, a leader sends the same entries for ever.
                 MessageKind::Append => {
-                    frame.news(packet).is_some() && !frame.links.get(packet.to, packet.from).cut
+                    frame.news(packet).is_some() && is_open(frame, packet.to, packet.from)
                 }
                 MessageKind::AppendResponse => {
                     !packet.reject
@@ -139,9 +137,10 @@ pub(super) fn is_level(frame: &Frame, leader: &NodeFrame, node: NodeId) -> bool 
 /// Whether a voter that a node cannot reach can still reach that node's side, and may therefore depose it.
 pub(super) fn can_be_disturbed(frame: &Frame, leader: &NodeFrame) -> bool {
     let is_heard = |node| {
-        frame.nodes.iter().any(|own| {
-            reaches(frame, leader.node, own.node) && !frame.links.get(node, own.node).cut
-        })
+        frame
+            .nodes
+            .iter()
+            .any(|own| reaches(frame, leader.node, own.node) && is_open(frame, node, own.node))
     };
     leader.configuration.voters.iter().any(|voter| {
         is_up(frame, *voter) && !reaches(frame, leader.node, *voter) && is_heard(*voter)
@@ -157,14 +156,7 @@ pub(super) fn has_rivals_apart(frame: &Frame) -> bool {
 
 /// Why no leader can work, however long the cluster runs.
 pub(super) fn obstacle(frame: &Frame) -> Option<Finding> {
-    Some(match no_quorum(frame)? {
-        NoQuorum::TooFew(running) => Finding::TooFew(running),
-        NoQuorum::Divided => Finding::Divided,
-    })
-}
-
-pub(super) fn is_cut(frame: &Frame) -> bool {
-    frame.links.iter().any(|(.., link)| link.cut)
+    no_quorum(frame).map(Finding::NoQuorum)
 }
 
 /// Which running members a leader cannot reach.

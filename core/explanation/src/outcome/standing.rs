@@ -1,14 +1,11 @@
 //! Where things stand at one moment: who leads, whether the catalogs agree, and what has become of the latest requests.
 
 use glassraft_base::{NodeId, Role, Wording};
-use glassraft_reasons::{Claim, Moment, Question, Status, why};
+use glassraft_reasons::{Claim, Moment, Question, Status, has_electable_node, why};
 use glassraft_run::{Frame, KeyIndex, NodeFrame, NodeState};
 
 use super::ledger::RequestRow;
 use crate::quorum::reaches;
-
-/// A link loses every message at this rate.
-const ALL_PPM: u32 = 1_000_000;
 
 /// The state of the cluster and of the user's latest requests. Unlike an outcome, it exists at every moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,9 +29,9 @@ pub enum Leader {
         /// The nodes that are down, paused or cut off from the leader.
         unreached: Vec<NodeId>,
     },
-    /// No leader works, but there may be one in time.
+    /// No leader works, but some node could be elected.
     Missing,
-    /// No leader can work until something is repaired, for the reason in this sentence.
+    /// No leader works and no node can be elected, for the reason in this sentence.
     Blocked(Wording),
     /// The rules have been changed, so a leader may work without a majority.
     Unknown,
@@ -57,25 +54,23 @@ impl Leader {
         };
         let (Claim::Leads(leader) | Claim::IsPrimary(leader)) = answer.claim else {
             return match (answer.status, answer.sentences().into_iter().next()) {
-                (Status::Blocked, Some(reason)) => Self::Blocked(reason),
+                (Status::Obstructed, Some(reason))
+                    if answer.claim != Claim::NoPrimary && !has_electable_node(moment) =>
+                {
+                    Self::Blocked(reason)
+                }
                 _ => Self::Missing,
             };
         };
         let frame = moment.frame;
-        let loses_all = |from, to| frame.links.get(from, to).loss_ppm == Some(ALL_PPM);
-        let mut unreached = Vec::new();
-        for other in frame
+        let others = frame
             .nodes
             .iter()
-            .filter(|own| own.node != leader && own.state != NodeState::Removed)
-        {
-            if !reaches(frame, leader, other.node)
-                || loses_all(leader, other.node)
-                || loses_all(other.node, leader)
-            {
-                unreached.push(other.node);
-            }
-        }
+            .filter(|own| own.node != leader && own.state != NodeState::Removed);
+        let unreached = others
+            .map(|own| own.node)
+            .filter(|other| !reaches(frame, leader, *other))
+            .collect();
         Self::Working {
             node: leader,
             term: frame.nodes[leader.index()].term,

@@ -40,10 +40,7 @@ impl Summary<'_> {
             let is_divided = findings.iter().any(|found| {
                 matches!(
                     found,
-                    Finding::Majority(_)
-                        | Finding::Unreached(..)
-                        | Finding::TooFew(_)
-                        | Finding::Divided
+                    Finding::Majority(_) | Finding::Unreached(..) | Finding::NoQuorum(_)
                 )
             });
             let idle = Vec::from_iter(

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, RequestId};
 use glassraft_consul::ConsulContents;
-use glassraft_reasons::{CommitNeed, commit_need};
+use glassraft_reasons::{CommitNeed, commit_need, is_left_behind};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{LazyContents, MessageKind, SystemKind};
 
 use super::finding::Fate;
-use crate::fact::{Fact, is_left_behind, rules_out};
+use crate::fact::{Fact, rules_out};
 use crate::narration::Subject;
 use crate::quorum::{is_up, working_leader};
 
@@ -75,7 +75,10 @@ impl Write {
             newer.term() > entry.term() && frame.nodes.iter().any(|any| holds(any, newer))
         });
         let is_replaced = system == SystemKind::ZooKeeper
-            && frame.nodes.iter().any(|other| is_left_behind(other, entry));
+            && frame
+                .nodes
+                .iter()
+                .any(|other| is_left_behind(other, entry.index(), entry.term()));
         if is_late || is_replaced {
             self.overruled.push(entry.clone());
         } else {
@@ -107,10 +110,9 @@ impl Write {
                 .open
                 .iter()
                 .any(|entry| entry.index() < node.first_index);
-            self.overruled.extend(
-                self.open
-                    .extract_if(.., |entry| is_left_behind(node, entry)),
-            );
+            self.overruled.extend(self.open.extract_if(.., |entry| {
+                is_left_behind(node, entry.index(), entry.term())
+            }));
         }
         let found = self
             .open

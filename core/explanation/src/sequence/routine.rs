@@ -8,6 +8,8 @@ use glassraft_run::{Frame, News, NodeState, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Note, Packet};
 use serde_json::Value;
 
+use crate::quorum::is_open;
+
 /// What was said last on each link, since saying it again is routine.
 #[derive(Default)]
 pub(super) struct Routine {
@@ -43,7 +45,7 @@ impl Routine {
             MessageKind::Append if packet.label == 0 && packet.entries == 0 => {
                 let receiver = frame.node(packet.to).map(|node| node.state);
                 let arrives = matches!(receiver, Some(NodeState::Up(_)))
-                    && !frame.links.get(packet.from, packet.to).cut;
+                    && is_open(frame, packet.from, packet.to);
                 !(arrives && frame.news(packet) == Some(News::Commit))
             }
             MessageKind::AppendResponse if !packet.reject => {

@@ -10,7 +10,7 @@ use super::reads::ReadStep;
 use super::refused_write::RefusedWrite;
 use crate::fact::{is_timeout, rules_out};
 use crate::narration::{Sentence, Subject, Tally};
-use crate::quorum::{has_quorum, is_up, minority_around, reaches};
+use crate::quorum::{has_quorum, is_open, is_up, minority_around, reaches};
 
 impl Change<'_> {
     /// A highlight, together with what the client cannot know about the failure of its request.
@@ -21,7 +21,7 @@ impl Change<'_> {
                     .after
                     .node(leader)
                     .is_some_and(|node| node.state == NodeState::Down);
-                (is_down || self.after.links.get(self.is.node, leader).cut)
+                (is_down || !is_open(self.after, self.is.node, leader))
                     .then_some(Highlight::Unreachable(leader))
             }
             Highlight::Narrated(Sentence::RequestFailed { error, .. }, id) if is_timeout(error) => {

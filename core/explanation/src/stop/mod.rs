@@ -38,4 +38,3 @@ pub use refused_write::RefusedWrite;
 pub use subject::{Meter, Stop};
 pub use tampered_message::{Effect, Tampered};
 pub(crate) use votes::answer_to;
-pub use votes::split_vote;

@@ -16,7 +16,7 @@ use super::reads::ReadStep;
 use super::tampered_message::{Effect, Tampered};
 use crate::fact::Fact;
 use crate::narration::{Sentence, Subject, Tally, describe, last_written};
-use crate::quorum::{has_quorum, reaches, with_quorum};
+use crate::quorum::{has_quorum, is_open, reaches, with_quorum};
 
 /// Whether a node's log has writes that it does not know to be committed.
 pub(crate) fn catalog_lags(node: &NodeFrame) -> bool {
@@ -144,7 +144,7 @@ impl Change<'_> {
             packet.from == is.node
                 && packet.kind.is_from_leader()
                 && self.after.news(packet).is_some()
-                && !self.after.links.get(packet.from, packet.to).cut
+                && is_open(self.after, packet.from, packet.to)
         });
         let crashed_nodes = self
             .after

@@ -3,9 +3,9 @@
 //! [`Change::election`] collects them. Each of the other methods looks for one of them in the events of a stop, and returns
 //! `None` if it has not happened.
 
-use glassraft_base::{NodeId, Role};
-use glassraft_raft::has_majority;
-use glassraft_run::{Frame, NodeFrame, Trace};
+use glassraft_base::Role;
+use glassraft_reasons::split_vote;
+use glassraft_run::{NodeFrame, Trace};
 use glassraft_world::{EventId, MessageKind, Packet, Ruling};
 
 use super::change::{Change, narrated};
@@ -13,7 +13,7 @@ use super::highlight::Highlight;
 use super::instant::produced;
 use crate::fact::Fact;
 use crate::narration::{Sentence, Tally};
-use crate::quorum::{has_quorum, minority_around, reaches};
+use crate::quorum::{minority_around, reaches};
 
 impl Change<'_> {
     /// What has become of the node's role, its term and its vote.
@@ -219,34 +219,4 @@ impl Change<'_> {
 /// The reply to the request for a vote that arrives in an event; `None` if its receiver ignores it.
 pub(crate) fn answer_to(trace: &Trace, id: EventId, request: &Packet) -> Option<Packet> {
     produced(trace, id).find(|reply| reply.kind.is_vote() && reply.to == request.from)
-}
-
-/// The candidates of a split vote: several in this term reach a majority, but none can get a majority's votes any more.
-#[must_use]
-pub fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
-    let standing = || {
-        frame.nodes.iter().filter(|node| {
-            node.term == term && node.vote == Some(node.node) && node.role().is_some()
-        })
-    };
-    let can_win = |candidate: &NodeFrame| {
-        let votes = frame.votes(candidate.node);
-        has_majority(&candidate.configuration, |id| {
-            let may_vote = frame.node(id).is_some_and(|voter| match voter.vote {
-                Some(vote) if voter.term == term => vote == candidate.node,
-                _ => reaches(frame, candidate.node, id),
-            });
-            may_vote || votes.arrived.contains(&id) || votes.under_way.contains(&id)
-        })
-    };
-    let rivals = Vec::from_iter(
-        standing()
-            .map(|own| own.node)
-            .filter(|node| has_quorum(frame, *node)),
-    );
-    let is_decided = frame
-        .nodes
-        .iter()
-        .any(|node| node.term == term && node.leader.is_some());
-    (rivals.len() > 1 && !is_decided && !standing().any(|node| can_win(node))).then_some(rivals)
 }

@@ -1,6 +1,7 @@
 //! Which events belong to the story of an election.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_reasons::split_vote;
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Packet, SystemKind};
 
@@ -8,7 +9,7 @@ use super::recorded_story::RecordedStory;
 use super::story_event::StoryEvent;
 use crate::fact::Fact;
 use crate::quorum::has_quorum;
-use crate::stop::{answer_to, arrival, split_vote};
+use crate::stop::{answer_to, arrival};
 
 /// Elections may fail again and again, so the story starts over after this many terms.
 const MAX_TERMS: u64 = 4;

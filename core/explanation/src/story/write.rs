@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::Response;
 use glassraft_base::{HaltReason, NodeId, RequestId, Role, kubernetes};
+use glassraft_reasons::is_left_behind;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Action, Event, EventKind, MessageKind, SystemKind};
 
 use super::recorded_story::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
-use crate::fact::{Fact, is_left_behind, rules_out};
+use crate::fact::{Fact, rules_out};
 use crate::stop::Acknowledgement;
 
 #[derive(Clone, Debug)]
@@ -312,7 +313,8 @@ impl Write {
                 return None;
             }
             self.is_superseded = rules_out(is, entry)
-                || self.system == SystemKind::ZooKeeper && is_left_behind(is, entry);
+                || self.system == SystemKind::ZooKeeper
+                    && is_left_behind(is, entry.index(), entry.term());
             return self.is_superseded.then_some(StoryEvent::Superseded);
         }
         if decides {

@@ -1,22 +1,21 @@
-//! Which acknowledgements a leader has for an entry, and which it can still get.
+//! Which acknowledgements a leader has for an entry, and what keeps the others from it.
 
 use glassraft_base::NodeId;
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{MessageKind, Packet, ProgressState, SystemKind};
 
-use super::vacancy;
+use super::vacancy::unstarted;
 use crate::analysis::Analysis;
-use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::answer::{NodeReason, Part, Status};
 use crate::entry_id::EntryId;
-use crate::leadership;
-use crate::obstacle::{Faults, Obstacle, absence, held_between};
+use crate::obstacle::{Obstacle, absence, held_between, round_trip};
 use crate::question::Moment;
-use crate::quorum::shortfall;
+use crate::quorum::{is_open, shortfall};
 use crate::reason::{Reason, Unknown};
 use crate::tally::Tally;
 
-/// The acknowledgements that a leader has for an entry of its term, and those that it can still get.
+/// The acknowledgements that a leader has for an entry of its term.
 pub(super) struct Acknowledgements<'a> {
     moment: Moment<'a>,
     leader: &'a NodeFrame,
@@ -34,27 +33,11 @@ impl<'a> Acknowledgements<'a> {
 
     pub(super) fn analyse(&self) -> Analysis {
         let moment = self.moment;
-        let faults = Faults::of(moment);
         let Some(reason) = self.reason() else {
             return Analysis::unknown(Unknown::NotRecorded);
         };
         let members = moment.nodes().filter_map(|own| self.part_of(own));
-        let nodes = Vec::from_iter(members);
-        if !self.are_enough(faults) {
-            let status = if self.may_still_arrive() {
-                Status::Hindered
-            } else {
-                vacancy::status_without_leader(moment)
-            };
-            let found = Analysis::new(status, reason)
-                .with_nodes(nodes)
-                .with_repairs(moment, |left| self.are_enough(left));
-            return if leadership::will_be_replaced(moment, self.leader) {
-                found.or_successor()
-            } else {
-                found
-            };
-        }
+        let nodes = Vec::from_iter(members.chain(unstarted(moment, self.leader)));
         let is_unhindered = has_majority(&self.leader.configuration, |voter| {
             nodes.iter().any(|own| {
                 own.node == voter
@@ -62,12 +45,12 @@ impl<'a> Acknowledgements<'a> {
                     && !matches!(own.part, Part::LaterTerm(_))
             })
         });
-        let found = Analysis::under_way(moment, reason).with_nodes(nodes);
-        if is_unhindered {
-            found
+        let status = if is_unhindered && absence(self.leader).is_none() {
+            Status::UnderWay
         } else {
-            found.with_optional_repairs(moment, Outlook::RepairOrWait)
-        }
+            Status::Obstructed
+        };
+        Analysis::new(status, reason).with_nodes(nodes)
     }
 
     /// What the leader lacks; `None` if it has the acknowledgements of a quorum, and just has not committed yet.
@@ -116,8 +99,8 @@ impl<'a> Acknowledgements<'a> {
     }
 
     /// Whether a voter's acknowledgement is in flight, on a link that lets it arrive.
-    fn is_under_way(&self, faults: Faults<'_>, voter: NodeId) -> bool {
-        faults.is_open(voter, self.leader.node)
+    fn is_under_way(&self, voter: NodeId) -> bool {
+        is_open(self.moment.frame, voter, self.leader.node)
             && self.moment.frame.in_flight.iter().any(|flight| {
                 flight.packet.from == voter
                     && flight.arrives_at.is_some()
@@ -125,50 +108,17 @@ impl<'a> Acknowledgements<'a> {
             })
     }
 
-    /// Whether the leader will get the acknowledgements of a quorum in spite of these faults.
-    fn are_enough(&self, faults: Faults<'_>) -> bool {
-        let leader = self.leader;
-        faults.can_store(leader.node, leader.node)
-            && has_majority(&leader.configuration, |voter| {
-                self.has_acknowledged(voter)
-                    || self.is_under_way(faults, voter)
-                    || faults.can_store(leader.node, voter)
-                        && leadership::may_follow(self.moment, voter, leader)
-            })
-    }
-
-    /// Whether a quorum might acknowledge the entry after all, because a voter has it already and only needs to say so.
-    fn may_still_arrive(&self) -> bool {
-        let faults = Faults::of(self.moment);
-        let leader = self.leader;
-        has_majority(&leader.configuration, |voter| {
-            let may_say_so = self.moment.node(voter).is_some_and(|own| {
-                let is_sent = self.moment.frame.in_flight.iter().any(|flight| {
-                    flight.packet.to == voter && faults.is_open(flight.packet.from, voter)
-                });
-                absence(own).is_none()
-                    && faults.is_open(voter, leader.node)
-                    && (self.entry.is_in(own) || is_sent)
-            });
-            may_say_so
-                || self.has_acknowledged(voter)
-                || self.is_under_way(faults, voter)
-                || faults.can_store(leader.node, voter)
-        }) && absence(leader).is_none()
-    }
-
     /// What a member contributes; `None` for a node that is none.
     fn part_of(&self, own: &NodeFrame) -> Option<NodeReason> {
         let node = own.node;
         let leader = self.leader;
-        let faults = Faults::of(self.moment);
         if leader.configuration.learners.contains(&node) && node != leader.node {
             return Some(NodeReason::new(node, Part::Learner));
         }
         if !leader.configuration.is_voter(node) && node != leader.node {
             return None;
         }
-        let mut obstacles = faults.round_trip(leader.node, node);
+        let mut obstacles = round_trip(self.moment, leader.node, node);
         if self.has_acknowledged(node) {
             let is_by_disk = node == leader.node || self.moment.system() == SystemKind::ZooKeeper;
             // The leader has to run in order to count the others.
@@ -180,7 +130,7 @@ impl<'a> Acknowledgements<'a> {
             };
             return Some(NodeReason::unless(obstacles, node, part));
         }
-        if self.is_under_way(faults, node) {
+        if self.is_under_way(node) {
             obstacles.retain(|it| matches!(it, Obstacle::SlowLink { from, .. } if *from == node));
             return Some(NodeReason::unless(
                 obstacles,

@@ -1,16 +1,18 @@
 //! Which votes a candidate has, and which it can still get.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::Role;
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
-use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
+use super::vacancy::unstarted;
 use crate::answer::{Mark, NodeReason, Part};
 use crate::electability::accepts;
-use crate::obstacle::{Faults, absence, held_between};
+use crate::obstacle::{absence, held_between, round_trip};
 use crate::question::Moment;
 use crate::quorum::shortfall;
 use crate::reason::{Reason, Unknown};
+use crate::split_vote::split_vote;
 
 /// Finds that some of these voters have given their votes in a term to a candidate that is down or paused.
 pub(super) fn spent_on_absentee<'a>(
@@ -32,7 +34,7 @@ pub(super) fn spent_on_absentee<'a>(
     })
 }
 
-/// A candidate, and what each of its voters has done or will do.
+/// A candidate, and what each of its voters has done.
 pub(super) struct Ballot<'a> {
     pub(super) candidate: &'a NodeFrame,
     pub(super) voters: Vec<NodeReason>,
@@ -49,10 +51,11 @@ impl<'a> Ballot<'a> {
         });
         Self {
             candidate,
-            voters: voters.collect(),
+            voters: voters.chain(unstarted(moment, candidate)).collect(),
         }
     }
 
+    /// Whether a majority has voted for the candidate, or is still free to.
     pub(super) fn can_win(&self) -> bool {
         has_majority(&self.candidate.configuration, |voter| {
             let mut voters = self.voters.iter();
@@ -76,7 +79,7 @@ impl<'a> Ballot<'a> {
         }
     }
 
-    /// Why the candidate cannot win, given that no other can either.
+    /// What has cost the candidate the votes of a majority.
     pub(super) fn defeat(&self, moment: Moment<'_>) -> Reason {
         let candidate = self.candidate;
         let having = |wanted: fn(Part) -> bool| {
@@ -84,17 +87,19 @@ impl<'a> Ballot<'a> {
             Vec::from_iter(voters.map(|own| own.node))
         };
         let is_poll = candidate.role() == Some(Role::PreCandidate);
-        let rivals = moment.running().filter(|own| {
-            own.term == candidate.term
-                && own.vote == Some(own.node)
-                && Faults::of(moment).can_reply(candidate.node, own.node)
-        });
-        let rivals = Vec::from_iter(rivals.map(|own| own.node));
+        let winner = moment
+            .nodes()
+            .find_map(|own| own.leader.filter(|_| own.term == candidate.term));
+        if let Some(leader) = winner.filter(|_| !is_poll) {
+            return Reason::TermWon(leader, candidate.term);
+        }
         let ahead = having(|part| part == Part::LogAhead);
-        let trusting = having(|part| matches!(part, Part::TrustsLeader(_)));
+        let trusting = having(|part| part == Part::Ignored);
+        let has_check_quorum = moment.system() == SystemKind::Etcd;
         let taken = having(|part| matches!(part, Part::VotedForRival(_) | Part::StandsItself));
         let spent = spent_on_absentee(moment, moment.running(), candidate.term);
-        let split = (rivals.len() > 1).then_some(Reason::SplitVote(candidate.term, rivals));
+        let split = split_vote(moment.frame, candidate.term)
+            .map(|rivals| Reason::SplitVote(candidate.term, rivals));
         let by_rivals = if is_poll { None } else { spent.or(split) };
         // The reason is whatever costs the candidate the most votes.
         let lost = having(|part| part == Part::MessageLost);
@@ -103,7 +108,7 @@ impl<'a> Ballot<'a> {
             (taken.len(), by_rivals),
             (
                 trusting.len(),
-                Some(Reason::LeaderStillTrusted(candidate.node, trusting)),
+                has_check_quorum.then_some(Reason::LeaderStillTrusted(candidate.node, trusting)),
             ),
             (
                 ahead.len(),
@@ -115,13 +120,12 @@ impl<'a> Ballot<'a> {
             .filter(|(votes, reason)| *votes > 0 && reason.is_some());
         match found.max_by_key(|(votes, _)| *votes) {
             Some((_, Some(reason))) => reason,
-            _ if is_poll => self.progress(),
-            _ => Reason::Unwinnable(candidate.node, candidate.term),
+            _ => self.progress(),
         }
     }
 }
 
-/// What a voter has done about a candidate's request, or what it will do.
+/// What a voter has done about a candidate's request.
 fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> NodeReason {
     let node = voter.node;
     let is_poll = candidate.role() == Some(Role::PreCandidate);
@@ -133,7 +137,6 @@ fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Node
         };
         return NodeReason::new(node, part);
     }
-    let faults = Faults::of(moment);
     let held = held_between(moment, candidate.node, node, |packet| {
         is_about_votes(packet) && !packet.reject && u64::from(packet.term) >= candidate.term
     });
@@ -143,34 +146,36 @@ fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Node
     if moment.frame.votes(candidate.node).under_way.contains(&node) {
         return NodeReason::new(node, Part::VoteUnderWay);
     }
-    let mut obstacles = faults.round_trip(candidate.node, node);
+    let mut obstacles = round_trip(moment, candidate.node, node);
     obstacles.retain(|obstacle| obstacle.is_lasting());
     let term = candidate.term + u64::from(is_poll);
-    let is_lost = || has_lost_message(moment, candidate, node);
+    let setback = setback(moment, candidate, voter);
     let part = match voter.vote {
         _ if voter.term > term => Part::LaterTerm(voter.term),
-        Some(vote) if voter.term == term && vote == candidate.node && is_lost() => {
+        Some(vote)
+            if voter.term == term
+                && vote == candidate.node
+                && setback == Some(Part::MessageLost) =>
+        {
             Part::MessageLost
         }
         Some(vote) if voter.term == term && vote == candidate.node => Part::VoteUnderWay,
         Some(vote) if voter.term == term && vote == node => Part::StandsItself,
         Some(vote) if voter.term == term => Part::VotedForRival(vote),
         _ if !accepts(moment.frame, node, candidate) => Part::LogAhead,
-        _ if let Some(leader) = trusted_leader(moment, voter) => Part::TrustsLeader(leader),
-        _ if is_lost() => Part::MessageLost,
-        _ => Part::NotAskedYet,
+        _ => setback.unwrap_or(Part::NotAskedYet),
     };
     NodeReason::unless(obstacles, node, part)
 }
 
-/// Whether a candidate's latest request to a voter, or the reply, has been lost.
-fn has_lost_message(moment: Moment<'_>, candidate: &NodeFrame, voter: NodeId) -> bool {
+/// What has become of a candidate's latest request to a voter, if it or the reply was lost, or the voter has refused or ignored it.
+fn setback(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Option<Part> {
     let is_between = |packet: &Packet| {
         let ends = (packet.from, packet.to);
         let expected = if packet.kind.is_vote() {
-            (voter, candidate.node)
+            (voter.node, candidate.node)
         } else {
-            (candidate.node, voter)
+            (candidate.node, voter.node)
         };
         is_about_votes(packet) && ends == expected
     };
@@ -183,7 +188,18 @@ fn has_lost_message(moment: Moment<'_>, candidate: &NodeFrame, voter: NodeId) ->
             .message()
             .is_some_and(|message| is_between(&message.packet)),
     });
-    latest.is_some_and(|(_, event)| matches!(event.kind, EventKind::Lost { .. }))
+    let (id, event) = latest?;
+    let packet = event.message()?.packet;
+    match event.kind {
+        _ if packet.reject => Some(Part::Refused),
+        EventKind::Lost { .. } => Some(Part::MessageLost),
+        EventKind::Delivered { .. }
+            if !packet.kind.is_vote() && was_ignored_for_leader(moment, voter, id) =>
+        {
+            Some(Part::Ignored)
+        }
+        _ => None,
+    }
 }
 
 fn is_about_votes(packet: &Packet) -> bool {
@@ -194,24 +210,30 @@ fn is_about_votes(packet: &Packet) -> bool {
         )
 }
 
-/// The leader for whose sake a member of etcd has ignored a candidate with CheckQuorum, because it had recently heard from it.
-fn trusted_leader(moment: Moment<'_>, voter: &NodeFrame) -> Option<NodeId> {
-    let is_awaited = moment
-        .frame
-        .in_flight
-        .iter()
-        .any(|flight| flight.packet.to == voter.node && is_about_votes(&flight.packet));
-    if moment.system() != SystemKind::Etcd || !moment.setup.options.check_quorum || is_awaited {
-        return None;
-    }
-    let mut arrivals = moment
-        .recent()
-        .rev()
-        .filter_map(|(id, event)| match event.kind {
-            EventKind::Delivered { packet, .. } if packet.to == voter.node => Some((id, packet)),
-            _ => None,
-        });
-    let (arrival, request) = arrivals.next()?;
-    let was_ignored = is_about_votes(&request) && moment.replies_to(arrival).next().is_none();
-    if was_ignored { voter.leader } else { None }
+/// Whether a voter has not replied to the request that arrived in an event, and knew a leader at that time.
+pub(super) fn was_ignored_for_leader(
+    moment: Moment<'_>,
+    voter: &NodeFrame,
+    arrival: EventId,
+) -> bool {
+    let leader_after = |event: &Event| match event.kind {
+        EventKind::Node {
+            event: NodeEvent::Became { leader, .. },
+            ..
+        } => Some(leader),
+        EventKind::Node {
+            event: NodeEvent::Started { .. },
+            ..
+        } => Some(None),
+        _ => None,
+    };
+    let earlier = moment.recent().rev().skip_while(|(id, _)| *id >= arrival);
+    let mut own = earlier.filter(|(_, event)| event.node() == voter.node);
+    // A leader that the recent events do not mention has been known all along.
+    moment
+        .replies_to(arrival)
+        .all(|reply| !reply.kind.is_vote())
+        && own
+            .find_map(|(_, event)| leader_after(event))
+            .is_none_or(|leader| leader.is_some())
 }

@@ -6,7 +6,7 @@ use glassraft_world::SystemKind;
 use super::acknowledgements::Acknowledgements;
 use super::vacancy;
 use crate::analysis::Analysis;
-use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::answer::{NodeReason, Part, Status};
 use crate::commit_need::{CommitNeed, commit_need};
 use crate::entry_id::EntryId;
 use crate::leadership;
@@ -23,7 +23,13 @@ pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
     // ZooKeeper commits the whole history of a new leader.
     let counts_directly = entry.term == leader.term || moment.system() == SystemKind::ZooKeeper;
     match (need, first_own_entry(leader)) {
-        (CommitNeed::TheEntry, _) => not_in_leaders_log(moment, leader, entry),
+        (CommitNeed::TheEntry, own) => {
+            let found = Analysis::new(Status::Obstructed, Reason::LeaderLacksEntry(leader.node));
+            let idle = own.is_none().then(|| without_own_entry(moment, leader));
+            found
+                .with_nodes(idle.flatten())
+                .with_others(holders(moment, entry))
+        }
         _ if counts_directly => Acknowledgements::new(moment, leader, entry).analyse(),
         (CommitNeed::Quorum, Some(own)) => Analysis {
             reason: Reason::EarlierTerm(leader.node, Some(own.index)),
@@ -32,17 +38,9 @@ pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
         },
         _ => {
             let reason = Reason::EarlierTerm(leader.node, None);
-            awaits_own_entry(moment, leader, reason, Outlook::NextEntryCommits)
+            Analysis::open(reason, without_own_entry(moment, leader))
                 .with_others(holders(moment, entry))
         }
-    }
-}
-
-/// How far a leader is from committing its whole log.
-pub(super) fn of_last_entry(moment: Moment<'_>, leader: &NodeFrame) -> Analysis {
-    match leader.entry(leader.last_index()) {
-        Some(last) if last.index() > leader.commit => undecided(moment, EntryId::of(last)),
-        _ => Analysis::under_way(moment, Reason::NotApplied(leader.node, leader.commit)),
     }
 }
 
@@ -79,36 +77,11 @@ pub(super) fn first_own_entry(leader: &NodeFrame) -> Option<EntryId> {
     })
 }
 
-/// A goal that waits for a leader's first entry of its own term, which only the paper's Raft does not append at once.
-pub(super) fn awaits_own_entry(
-    moment: Moment<'_>,
-    leader: &NodeFrame,
-    reason: Reason,
-    outlook: Outlook,
-) -> Analysis {
-    if moment.system() != SystemKind::Raft {
-        return Analysis::under_way(moment, reason);
-    }
+/// A leader that has no entry of its term. Only that of the paper's Raft does not append one at once.
+pub(super) fn without_own_entry(moment: Moment<'_>, leader: &NodeFrame) -> Option<NodeReason> {
     let obstacles = vec![Obstacle::NoOwnEntry(leader.node)];
-    Analysis::new(Status::Hindered, reason)
-        .with_nodes([NodeReason::unless(obstacles, leader.node, Part::Leads)])
-        .with_optional_repairs(moment, outlook)
-}
-
-fn not_in_leaders_log(moment: Moment<'_>, leader: &NodeFrame, entry: EntryId) -> Analysis {
-    let reason = Reason::LeaderLacksEntry(leader.node);
-    let found = match first_own_entry(leader) {
-        Some(own) if moment.system() != SystemKind::ZooKeeper => {
-            let rival = Acknowledgements::new(moment, leader, own).analyse();
-            // The repairs for the leader's own entry would not save this one.
-            let status = rival.status.clamp(Status::Hindered, Status::UnderWay);
-            Analysis::new(status, reason)
-        }
-        _ => Analysis::new(Status::Hindered, reason),
-    };
-    found
-        .then(Outlook::NextCommitOverrules)
-        .with_nodes(holders(moment, entry))
+    (moment.system() == SystemKind::Raft)
+        .then(|| NodeReason::unless(obstacles, leader.node, Part::Leads))
 }
 
 /// Whether each node has an entry, another one in its place, or none.

@@ -2,22 +2,21 @@
 
 use glassraft_base::{Micros, Role, TimerKind};
 use glassraft_run::NodeFrame;
-use glassraft_world::{EventId, EventKind, NodeEvent};
+use glassraft_world::{EventId, EventKind, NodeEvent, SystemKind};
 
 use super::ballot::{Ballot, spent_on_absentee};
 use crate::analysis::Analysis;
-use crate::answer::{NodeReason, Outlook, Part, Status};
-use crate::obstacle::{Faults, Obstacle, absence};
+use crate::answer::{NodeReason, Part, Status};
+use crate::obstacle::{Obstacle, absence, round_trip};
 use crate::question::Moment;
-use crate::quorum::{has_quorum, shortfall};
+use crate::quorum::{has_quorum, minority_around, reaches};
 use crate::reason::Reason;
 
 /// Why the nodes around `electable`, which could win an election, have no leader yet.
 pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
-    let faults = Faults::of(moment);
     let side = || {
         moment.running().filter(|own| {
-            faults.can_reply(electable.node, own.node) || has_quorum(moment.frame, own.node)
+            reaches(moment.frame, electable.node, own.node) || has_quorum(moment.frame, own.node)
         })
     };
     let term = side().map(|own| own.term).max().unwrap_or(0);
@@ -25,29 +24,12 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
         .filter(|own| term_sought(own).is_some_and(|sought| sought >= term))
         .map(|own| Ballot::of(moment, own));
     let best = ballots.max_by_key(|ballot| (ballot.can_win(), ballot.candidate.votes.len()));
-    let next = next_timeout(moment, side());
-    let (reason, nodes, outlook) = match best {
-        Some(ballot) if ballot.can_win() => {
-            let found = Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
-            return if found.nodes.iter().any(is_held) {
-                found.with_optional_repairs(moment, Outlook::RepairOrWait)
-            } else {
-                found
-            };
-        }
-        Some(ballot) => {
-            let is_poll = ballot.candidate.role() == Some(Role::PreCandidate);
-            let outlook = if is_poll {
-                next
-            } else {
-                Some(Outlook::NextTerm(term + 1))
-            };
-            (ballot.defeat(moment), ballot.voters, outlook)
-        }
+    let (reason, nodes) = match best {
+        Some(ballot) if ballot.can_win() => return undecided(ballot),
+        Some(ballot) => (ballot.defeat(moment), ballot.voters),
         None => (
             no_candidate(moment, side(), term),
             waiting(moment, electable),
-            next,
         ),
     };
     let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
@@ -56,17 +38,20 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
         Some((event, why)) if !matches!(reason, Reason::SplitVote(..)) => (why, Some(event)),
         _ => (reason, None),
     };
-    let found = Analysis::new(Status::UnderWay, reason)
+    Analysis::new(Status::UnderWay, reason)
         .with_nodes(nodes)
-        .caused_by(cause);
-    if moment.frame.raft_settings().timers() {
-        found.then(outlook)
+        .caused_by(cause)
+}
+
+/// A ballot that the candidate can still win.
+fn undecided(ballot: Ballot<'_>) -> Analysis {
+    let is_held = |own: &NodeReason| matches!(own.part, Part::Obstructed(Obstacle::Held { .. }));
+    let status = if ballot.voters.iter().any(is_held) {
+        Status::Obstructed
     } else {
-        Analysis {
-            status: Status::Hindered,
-            ..found.then(Outlook::Manual)
-        }
-    }
+        Status::UnderWay
+    };
+    Analysis::new(status, ballot.progress()).with_nodes(ballot.voters)
 }
 
 /// The event in which the last leader stepped down and the reason for that, unless a node has stood since.
@@ -107,7 +92,10 @@ fn step_down(moment: Moment<'_>) -> Option<(EventId, Reason)> {
         EventKind::Node {
             event: NodeEvent::TimedOut(TimerKind::CheckQuorum),
             ..
-        } => Reason::Resigned(leader),
+        } => match moment.system() {
+            SystemKind::Consul => Reason::LeaseExpired(leader),
+            _ => Reason::Resigned(leader),
+        },
         _ => return None,
     };
     Some((end, reason))
@@ -118,28 +106,19 @@ pub(super) fn of_candidate(moment: Moment<'_>, candidate: &NodeFrame) -> Analysi
     let node = candidate.node;
     let ballot = Ballot::of(moment, candidate);
     if let Some(paused) = absence(candidate) {
-        return Analysis::new(Status::Hindered, Reason::Obstacle(paused))
-            .with_nodes([NodeReason::unless(vec![paused], node, Part::Running)])
-            .with_repairs(moment, |_| true);
+        return Analysis::open(
+            Reason::Obstacle(paused),
+            [NodeReason::unless(vec![paused], node, Part::Running)],
+        );
     }
     if ballot.can_win() {
-        return Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
+        return undecided(ballot);
     }
-    let faults = Faults::of(moment);
-    let has_timers = moment.frame.raft_settings().timers();
-    let stands_again = has_timers && candidate.role() == Some(Role::Candidate);
-    if let Some(reached) = shortfall(&candidate.configuration, |voter| {
-        faults.can_reply(node, voter)
-    }) {
-        return Analysis::new(Status::Hindered, Reason::WithoutQuorum(node, reached))
-            .then(stands_again.then_some(Outlook::KeepsStanding))
-            .with_nodes(ballot.voters);
-    }
-    Analysis::new(Status::Hindered, ballot.defeat(moment)).with_nodes(ballot.voters)
-}
-
-fn is_held(node: &NodeReason) -> bool {
-    matches!(node.part, Part::Obstructed(Obstacle::Held { .. }))
+    let reason = match minority_around(moment.frame, candidate) {
+        Some(reached) => Reason::WithoutQuorum(node, reached),
+        None => ballot.defeat(moment),
+    };
+    Analysis::new(Status::Obstructed, reason).with_nodes(ballot.voters)
 }
 
 /// The term for which a node asks for votes or pre-votes.
@@ -188,7 +167,7 @@ fn waiting(moment: Moment<'_>, hub: &NodeFrame) -> Vec<NodeReason> {
         .nodes()
         .filter(|own| hub.configuration.is_voter(own.node));
     Vec::from_iter(voters.map(|own| {
-        let mut obstacles = Faults::of(moment).round_trip(hub.node, own.node);
+        let mut obstacles = round_trip(moment, hub.node, own.node);
         obstacles.retain(|obstacle| obstacle.is_lasting());
         let part = match (own.leader, own.vote) {
             (Some(leader), _) if leader != own.node => Part::TrustsLeader(leader),
@@ -214,13 +193,4 @@ fn with_timer(moment: Moment<'_>, mut node: NodeReason) -> NodeReason {
         .node(node.node)
         .and_then(|own| time_left(moment, own));
     node
-}
-
-fn next_timeout<'a>(
-    moment: Moment<'a>,
-    nodes: impl Iterator<Item = &'a NodeFrame>,
-) -> Option<Outlook> {
-    let timers = nodes.filter_map(|own| Some((time_left(moment, own)?, own.node)));
-    let (in_us, node) = timers.min()?;
-    Some(Outlook::NextTimeout { node, in_us })
 }

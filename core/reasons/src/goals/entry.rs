@@ -1,7 +1,7 @@
-//! What has become of an entry: why it is committed, or why it never will be. `commit.rs` explains one that is still undecided.
+//! What has become of an entry: why it is committed, or why it never will be. `commit.rs` explains one that is still undecided, and
+//! `deletion.rs` one that no log has.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use glassraft_base::NodeId;
@@ -9,16 +9,15 @@ use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{EventId, NodeEvent, SystemKind};
 
 use super::commit;
+use super::deletion::deleted;
 use crate::analysis::Analysis;
-use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
+use crate::answer::{Aside, Claim, NodeReason, Part, Status};
 use crate::entry_id::EntryId;
-use crate::history::{MAX_LOOK_BACK, appended};
+use crate::forecast::Goal;
+use crate::history::appended;
 use crate::obstacle::absence;
 use crate::question::{Moment, UnknownSubject};
 use crate::reason::{Reason, Unknown};
-
-/// How many of the latest appends are searched for an entry that has since been deleted.
-const MAX_APPENDS: usize = 64;
 
 pub(super) fn answer(
     moment: Moment<'_>,
@@ -26,17 +25,20 @@ pub(super) fn answer(
     term: Option<u64>,
 ) -> Result<(Claim, Analysis), UnknownSubject> {
     let entry = identify(moment, index, term).ok_or(UnknownSubject::Entry(index))?;
-    let found = analyse(moment, entry);
+    let mut found = analyse(moment, entry).towards(Goal::Commit(entry));
     let claim = match found.status {
         _ if entry.is_committed(moment) => Claim::Committed(index),
         _ if found.entries.is_empty() => Claim::Deleted(index, written_by(moment, entry)),
-        Status::Impossible => Claim::Lost(index),
+        Status::Failed => Claim::Lost(index),
         _ => Claim::NotCommitted(index),
     };
+    if claim == Claim::Lost(index) {
+        found.goal = Some(Goal::Deletion(entry));
+    }
     Ok((claim, found))
 }
 
-/// The entry that a question means, if it exists or has recently existed.
+/// The entry that a question means. Without a term, one has to exist at the index, or to have recently existed.
 fn identify(moment: Moment<'_>, index: u64, term: Option<u64>) -> Option<EntryId> {
     let mut nodes = Vec::from_iter(moment.nodes());
     nodes.sort_by_key(|own| Reverse(moment.end_of_log(own)));
@@ -52,7 +54,7 @@ fn identify(moment: Moment<'_>, index: u64, term: Option<u64>) -> Option<EntryId
                 .filter(|it| it.index() == index)
                 .map(LogEntry::term),
         );
-    let term = terms.find(|found| term.is_none_or(|wanted| wanted == *found))?;
+    let term = term.or_else(|| terms.next())?;
     Some(EntryId { index, term })
 }
 
@@ -78,9 +80,13 @@ pub(super) fn analyse(moment: Moment<'_>, entry: EntryId) -> Analysis {
             Some(_) if moment.frame.has_broken_assumptions() => {
                 Analysis::unknown(Unknown::BrokenAssumptions)
             }
-            Some(term) => Analysis::new(Status::Impossible, Reason::Overruled(term))
-                .then(Outlook::WillBeDeleted)
-                .with_nodes(commit::holders(moment, entry)),
+            Some(term) => {
+                let reason = match moment.system() {
+                    SystemKind::ZooKeeper => Reason::LaterEpoch(term),
+                    _ => Reason::Overruled(term),
+                };
+                Analysis::new(Status::Failed, reason).with_nodes(commit::holders(moment, entry))
+            }
             None => commit::undecided(moment, entry),
         }
     };
@@ -114,7 +120,7 @@ fn committed(moment: Moment<'_>, entry: EntryId) -> Analysis {
         });
     let is_permanent = !moment.frame.has_broken_assumptions();
     Analysis::new(Status::Reached, reason)
-        .then(is_permanent.then_some(Outlook::Permanent))
+        .with_aside(is_permanent.then_some(Aside::Permanent))
         .with_nodes(nodes)
         .caused_by(first.map(|(id, ..)| id))
 }
@@ -140,77 +146,5 @@ pub(super) fn first_commit(moment: Moment<'_>, entry: EntryId) -> Option<(EventI
     });
     let is_loaded = moment.trace.get(id)?.cause() == moment.frame.loaded_at();
     let led = !is_told && !is_loaded;
-    (led && (is_first || moment.frame.events <= MAX_LOOK_BACK)).then_some((id, node, index))
-}
-
-/// An entry that no log has any more.
-fn deleted(moment: Moment<'_>, entry: EntryId) -> Analysis {
-    let mut holders = Vec::new();
-    let mut losses = BTreeMap::new();
-    for (id, node, report) in moment.reports() {
-        let (from, kept, by_leader) = match report {
-            NodeEvent::Appended { entries } => (entries[0].index(), &entries[..], true),
-            NodeEvent::Crashed(durable) => (durable.from, &durable.restored[..], false),
-            NodeEvent::Restored(_) | NodeEvent::LogReset { .. } => (0, &[][..], true),
-            _ => continue,
-        };
-        if from > entry.index {
-            continue;
-        }
-        let had_it = holders.contains(&node);
-        holders.retain(|holder| *holder != node);
-        if kept.iter().any(|it| EntryId::of(it) == entry) {
-            holders.push(node);
-        } else if had_it {
-            losses.insert(node, (id, by_leader));
-        }
-    }
-    let Some(&(last, by_leader)) = losses.values().max() else {
-        return Analysis::unknown(Unknown::NotRecorded);
-    };
-    let alike = losses.iter().filter(|(_, loss)| loss.1 == by_leader);
-    let nodes = Vec::from_iter(alike.map(|(node, _)| *node));
-    let reason = if by_leader {
-        Reason::Overwritten(nodes)
-    } else {
-        Reason::NotSynced(nodes)
-    };
-    // Until another entry is committed in its place, a message or a disk may bring the entry back.
-    let is_final = entry.overruled_by(moment).is_some() || !may_return(moment, entry);
-    let status = if is_final {
-        Status::Impossible
-    } else {
-        Status::UnderWay
-    };
-    let is_sound = !moment.frame.has_broken_assumptions();
-    Analysis::new(status, reason)
-        .then((is_sound && is_final).then_some(Outlook::NoPromise))
-        .with_nodes(
-            losses
-                .keys()
-                .map(|node| NodeReason::new(*node, Part::DeletedEntry)),
-        )
-        .caused_by(Some(last))
-}
-
-/// Whether an entry that no log has may survive in a message, or on a disk that has not synced its deletion.
-fn may_return(moment: Moment<'_>, entry: EntryId) -> bool {
-    let frame = moment.frame;
-    frame
-        .in_flight
-        .iter()
-        .any(|flight| frame.carries(&flight.packet, entry.index))
-        || moment.nodes().any(|own| own.synced < own.last_index())
-}
-
-/// The latest entry that a node has appended, that is not committed, and that no log has any more.
-pub(crate) fn recently_deleted(moment: Moment<'_>) -> Option<EntryId> {
-    let appends = moment.recent().rev().map(|(_, event)| appended(event));
-    let latest = appends
-        .filter(|entries| !entries.is_empty())
-        .take(MAX_APPENDS);
-    latest
-        .flatten()
-        .map(EntryId::of)
-        .find(|entry| !moment.nodes().any(|own| entry.is_in(own)) && !entry.is_committed(moment))
+    (led && (is_first || moment.sees_whole_run())).then_some((id, node, index))
 }

@@ -4,30 +4,38 @@ mod acknowledgements;
 mod ballot;
 mod commit;
 mod contact;
+mod deletion;
 mod election;
 mod entry;
-mod failed_elections;
+mod key_history;
 pub(crate) mod request;
+mod sentinel;
+mod timing;
 mod vacancy;
 mod value;
 mod victory;
 mod vote;
 
-pub(crate) use entry::recently_deleted;
+pub(crate) use deletion::recently_deleted;
+pub use timing::have_same_timeouts;
 
 use glassraft_base::NodeId;
+use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 
 use crate::analysis::Analysis;
-use crate::answer::{Answer, Claim};
+use crate::answer::{Answer, Aside, Claim, Part};
+use crate::forecast::Goal;
 use crate::leadership;
+use crate::obstacle::Obstacle;
+use crate::own_rules::restricted_to;
 use crate::question::{Moment, Question, UnknownSubject};
 use crate::reason::Unknown;
 
 /// Answers a question about a moment.
 ///
 /// # Errors
-/// The node, entry, request or key of the question does not exist, or is no longer remembered.
+/// The node, entry or request of the question does not exist.
 pub fn why(moment: Moment<'_>, question: &Question) -> Result<Answer, UnknownSubject> {
     let node = |id: NodeId| moment.node(id).ok_or(UnknownSubject::Node(id));
     let (claim, found) = match question {
@@ -35,38 +43,56 @@ pub fn why(moment: Moment<'_>, question: &Question) -> Result<Answer, UnknownSub
         Question::Vote(voter) => vote::answer(moment, node(*voter)?),
         Question::Entry { index, term } => entry::answer(moment, *index, *term)?,
         Question::Request(id) => request::answer(moment, *id)?,
-        Question::Value { key, node: id } => value::answer(moment, key, node(*id)?)?,
+        Question::Value { key, node: id } => value::answer(moment, key, node(*id)?),
     };
-    let mut found = outside_rules(moment).map_or(found, Analysis::unknown);
+    let mut found =
+        outside_rules(moment).map_or(restricted_to(moment.system(), found), Analysis::unknown);
     found.nodes.sort_by_key(|own| own.node);
+    for own in &mut found.nodes {
+        if own.part == Part::Obstructed(Obstacle::Down(own.node)) && is_wiped(moment, own.node) {
+            own.part = Part::Wiped;
+        }
+    }
+    let settings = moment.frame.raft_settings();
+    let needs_user =
+        !settings.sending() || !settings.timers() && leadership::working(moment).is_none();
     Ok(Answer {
         question: question.clone(),
         status: found.status,
         claim,
+        aside: found
+            .aside
+            .or((found.is_open() && needs_user).then_some(Aside::Manual)),
         reason: found.reason,
-        outlook: found.outlook,
         nodes: found.nodes,
-        repairs: found.repairs,
         entries: found.entries,
         cause: found.cause,
+        forecast: None,
+        goal: found.goal,
     })
 }
 
 /// Why a node leads, or why none does.
 fn of_leadership(moment: Moment<'_>) -> (Claim, Analysis) {
     let is_redis = moment.system() == SystemKind::Redis;
-    match leadership::working(moment) {
+    let (claim, found) = match leadership::working(moment) {
         Some(primary) if is_redis => (
             Claim::IsPrimary(primary.node),
-            victory::of_primary(moment, primary),
+            sentinel::of_primary(moment, primary),
         ),
         Some(leader) => (Claim::Leads(leader.node), victory::elected(moment, leader)),
-        None if is_redis => (Claim::NoPrimary, vacancy::missing(moment)),
+        None if is_redis => (Claim::NoPrimary, sentinel::missing_primary(moment)),
         None if moment.leaders().next().is_some() => {
             (Claim::NoWorkingLeader, vacancy::missing(moment))
         }
         None => (Claim::NoLeader, vacancy::missing(moment)),
-    }
+    };
+    (claim, found.towards(Goal::Leader))
+}
+
+/// Whether the user has wiped the disk of a node, which still has no data.
+fn is_wiped(moment: Moment<'_>, node: NodeId) -> bool {
+    moment.node(node).is_some_and(NodeFrame::has_empty_disk) && moment.last_reset(node).is_some()
 }
 
 /// Why the usual reasons do not hold at all.

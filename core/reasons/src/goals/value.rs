@@ -2,140 +2,154 @@
 
 use bytes::Bytes;
 use glassraft_run::NodeFrame;
+use glassraft_world::SystemKind;
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{NodeEvent, SystemKind};
 
-use super::contact;
-use super::entry;
+use super::key_history::{application, is_from_backup, is_unwritten, origin, replaced_by};
+use super::{contact, entry, sentinel};
 use crate::analysis::Analysis;
-use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
+use crate::answer::{Aside, Claim, NodeReason, Part, Status};
 use crate::entry_id::EntryId;
-use crate::question::{Moment, UnknownSubject};
-use crate::reason::{Reason, Unknown};
+use crate::forecast::Goal;
+use crate::question::Moment;
+use crate::reason::{Reason, RedisReason, Unknown};
 
-pub(super) fn answer(
-    moment: Moment<'_>,
-    key: &Bytes,
-    node: &NodeFrame,
-) -> Result<(Claim, Analysis), UnknownSubject> {
+pub(super) fn answer(moment: Moment<'_>, key: &Bytes, node: &NodeFrame) -> (Claim, Analysis) {
     let frame = moment.frame;
     let newest = frame.newest_catalog().map_or(node, AsRef::as_ref);
-    let value = node.held(key).map(|held| Bytes::from(held.into_owned()));
-    let origin = |own: &NodeFrame| {
-        frame
-            .written_at(own, key)
-            .or_else(|| frame.deleted_at(own, key))
-    };
-    let pending = pending_write(moment, key);
-    let is_known = pending.is_some() || origin(newest).is_some();
-    if !is_known && moment.nodes().all(|own| own.held(key).is_none()) {
-        return Err(UnknownSubject::Key(key.clone()));
-    }
     let has_value = Claim::HasValue {
         key: key.clone(),
-        value: value.clone(),
+        value: node.held(key).map(|held| Bytes::from(held.into_owned())),
     };
-    if frame.is_ahead(node, key) {
-        return Ok((has_value, Analysis::unknown(Unknown::NotRecorded)));
-    }
-    let has_missed_write = origin(newest) > Some(node.applied_index());
-    if has_missed_write || newest.held(key).as_deref() != value.as_deref() {
-        let index = origin(newest).unwrap_or(newest.applied_index());
-        let is_explained = node.applied_index() < index || moment.system() == SystemKind::Redis;
-        let mut found = if is_explained {
-            contact::unapplied(moment, node, index)
+    let differs = newest.held(key) != node.held(key);
+    if moment.system() == SystemKind::Redis {
+        return if differs {
+            sentinel::of_difference(moment, key, node, newest)
         } else {
-            Analysis::unknown(Unknown::BrokenAssumptions)
+            (has_value, current(moment, key, node))
         };
+    }
+    if moment.system() == SystemKind::ZooKeeper && frame.is_ahead(node, key) {
+        return (has_value, Analysis::unknown(Unknown::NotRecorded));
+    }
+    // A node of the paper's Raft that is down shows its last value, but no longer what it has applied.
+    let own = origin(moment, node, key);
+    let applied = origin(moment, newest, key).or(differs.then(|| newest.applied_index()));
+    let furthest = moment
+        .running()
+        .chain([node])
+        .map(NodeFrame::applied_index)
+        .max();
+    let (committed, pending) = unapplied_writes(moment, key, furthest.unwrap_or(0));
+    if let Some(index) = applied
+        .max(committed)
+        .filter(|it| *it > node.applied_index() && Some(*it) > own)
+    {
+        let mut found = contact::unapplied(moment, node, index);
         found.entries = vec![(newest.node, index)];
-        return Ok((Claim::Behind(node.node), found));
+        // An entry that no node has applied may still be refused, so the catalog need not be behind.
+        let claim = if applied > own.max(Some(node.applied_index())) {
+            Claim::Behind(node.node)
+        } else {
+            has_value
+        };
+        return (claim, found.towards(Goal::Application(node.node, index)));
+    }
+    if differs && own <= applied {
+        let why_not = if frame.has_broken_assumptions() {
+            Unknown::BrokenAssumptions
+        } else {
+            Unknown::NotRecorded
+        };
+        return (has_value, Analysis::unknown(why_not));
     }
     if let Some(write) = pending {
         let found = entry::analyse(moment, write);
         if found.is_open() {
-            return Ok((
+            let dependent = found.of_dependent(write.index);
+            return (
                 Claim::Unchanged(key.clone()),
-                found.of_dependent(write.index),
-            ));
+                dependent.towards(Goal::Commit(write)),
+            );
         }
     }
-    Ok((has_value, current(moment, key, node, origin(node))))
+    (has_value, current(moment, key, node))
 }
 
-/// The first write of a key that is not committed, in the most up-to-date log.
-fn pending_write(moment: Moment<'_>, key: &[u8]) -> Option<EntryId> {
-    let newest = moment.nodes().max_by_key(|own| moment.end_of_log(own))?;
-    let open = newest
-        .newest_entries()
-        .take_while(|entry| !EntryId::of(entry).is_committed(moment));
-    open.filter(|entry| writes(entry, key))
-        .last()
+/// The writes of a key after an index in the most up-to-date log: the index of the last committed one, and the first of the others.
+fn unapplied_writes(moment: Moment<'_>, key: &[u8], after: u64) -> (Option<u64>, Option<EntryId>) {
+    let newest = moment.nodes().max_by_key(|own| moment.end_of_log(own));
+    let later = newest.into_iter().flat_map(NodeFrame::newest_entries);
+    let writes = later
+        .take_while(|entry| entry.index() > after)
+        .filter(|entry| Subject::of_entry(entry).written_key() == Some(key));
+    let (committed, open): (Vec<_>, Vec<_>) = writes
         .map(EntryId::of)
+        .partition(|it| it.is_committed(moment));
+    (
+        committed.first().map(|last| last.index),
+        open.last().copied(),
+    )
 }
 
-fn writes(entry: &LogEntry, key: &[u8]) -> bool {
-    Subject::of_entry(entry).written_key() == Some(key)
-}
-
-/// Why a node has the newest committed value of a key, which comes from the entry at `origin`.
-fn current(moment: Moment<'_>, key: &[u8], node: &NodeFrame, origin: Option<u64>) -> Analysis {
-    let is_deleted = node.held(key).is_none();
-    let Some(index) = origin else {
-        let is_unwritten = |own: &NodeFrame| own.first_index == 1 && !has_write(own, key);
-        return if is_deleted && moment.nodes().all(is_unwritten) {
-            Analysis::new(Status::Reached, Reason::NeverWritten)
+/// Why a node has the newest value of a key.
+fn current(moment: Moment<'_>, key: &[u8], node: &NodeFrame) -> Analysis {
+    let is_absent = node.held(key).is_none();
+    let Some(index) = origin(moment, node, key) else {
+        let reason = if is_absent && is_unwritten(moment, node, key) {
+            match moment.last_reset(node.node) {
+                _ if moment.system() == SystemKind::Redis => Reason::Redis(RedisReason::Unwritten),
+                Some((_, false)) if node.applied_index() == 0 => Reason::Wiped(vec![node.node]),
+                _ => Reason::NeverWritten,
+            }
+        } else if is_from_backup(moment, node, key) {
+            Reason::FromBackup
         } else {
-            Analysis::unknown(Unknown::NotRecorded)
+            Reason::Unknown(Unknown::NotRecorded)
         };
+        return Analysis::new(Status::Reached, reason);
     };
-    let mut earlier = node
-        .newest_entries()
-        .skip_while(|entry| entry.index() >= index);
-    let previous = earlier.find(|entry| writes(entry, key));
-    let is_plain = |entry: &LogEntry| Subject::of_entry(entry).value().is_some();
-    let has_same_leader = previous
-        .zip(node.entry(index))
-        .is_some_and(|(before, last)| {
-            before.term() == last.term() && is_plain(before) && is_plain(last)
-        });
-    let reason = if is_deleted {
+    let replaced = replaced_by(moment, node, key, index);
+    let term_of_put = |own: u64| {
+        let put = node
+            .entry(own)
+            .filter(|it| Subject::of_entry(it).value().is_some());
+        put.map(LogEntry::term)
+    };
+    let has_same_leader =
+        term_of_put(index).is_some() && replaced.and_then(term_of_put) == term_of_put(index);
+    let reason = if is_absent {
         Reason::DeletedBy(index)
     } else if has_same_leader && moment.system() != SystemKind::Redis {
         Reason::ArrivedLast(index)
     } else {
         Reason::LastWrite(index)
     };
-    let nodes = moment.nodes().filter(|own| own.has_catalog()).map(|own| {
-        let part = if own.applied_index() >= index && own.held(key) == node.held(key) {
-            Part::Applied(index)
-        } else if own.entry(index) == node.entry(index) && own.entry(index).is_some() {
-            Part::HasEntry
-        } else {
-            Part::LacksEntry
-        };
-        NodeReason::new(own.node, part)
-    });
-    let replaced = previous
-        .filter(|entry| is_plain(entry))
-        .map(LogEntry::index);
-    let indexes = replaced.into_iter().chain([index]);
-    let applied = moment.reports().rev().find(|(_, reporter, report)| {
-        *reporter == node.node
-            && matches!(report, NodeEvent::Applied { index: own, .. } if *own == index)
-    });
+    let nodes = moment
+        .nodes()
+        .filter(|own| own.has_catalog())
+        .filter_map(|own| {
+            let part = if own.applied_index() >= index && own.held(key) == node.held(key) {
+                Part::Applied(index)
+            } else if own.entry(index) == node.entry(index) && own.entry(index).is_some() {
+                Part::HasEntry
+            } else if own.first_index <= index {
+                Part::LacksEntry
+            } else {
+                return None;
+            };
+            Some(NodeReason::new(own.node, part))
+        });
     Analysis {
-        entries: indexes.map(|each| (node.node, each)).collect(),
+        entries: Vec::from_iter(
+            replaced
+                .into_iter()
+                .chain([index])
+                .map(|each| (node.node, each)),
+        ),
         ..Analysis::new(Status::Reached, reason)
-            .then(replaced.map(Outlook::Replaces))
+            .with_aside(replaced.map(Aside::Replaces))
             .with_nodes(nodes)
-            .caused_by(applied.map(|(id, ..)| id))
+            .caused_by(application(moment, node, index))
     }
-}
-
-/// Whether a node may have applied a write of a key, as far as its latest entries tell.
-fn has_write(node: &NodeFrame, key: &[u8]) -> bool {
-    let mut applied = node
-        .newest_entries()
-        .filter(|entry| entry.index() <= node.applied_index());
-    node.newest_entries().count() < node.log.len() || applied.any(|entry| writes(entry, key))
 }

@@ -5,8 +5,8 @@ use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::analysis::Analysis;
-use crate::answer::{NodeReason, Outlook, Part, Status};
-use crate::obstacle::{Faults, absence, of_timer};
+use crate::answer::{Aside, NodeReason, Part, Status};
+use crate::obstacle::{of_timer, on_link, round_trip};
 use crate::question::Moment;
 use crate::reason::{Candidacy, Reason, Unknown};
 use crate::refusal::log_ahead;
@@ -32,19 +32,19 @@ pub(super) fn elected(moment: Moment<'_>, leader: &NodeFrame) -> Analysis {
         }
     });
     Analysis::new(Status::Reached, reason)
-        .then(aside(moment, leader, victory))
+        .with_aside(aside(moment, leader, victory))
         .with_nodes(nodes)
         .caused_by(victory)
 }
 
 /// How a node stands to the working leader.
 fn beside_leader(moment: Moment<'_>, leader: &NodeFrame, own: &NodeFrame) -> NodeReason {
-    let vote = if own.term == leader.term {
+    let vote = if own.term == leader.term && moment.system() != SystemKind::ZooKeeper {
         own.vote
     } else {
         None
     };
-    let mut obstacles = Faults::of(moment).round_trip(leader.node, own.node);
+    let mut obstacles = round_trip(moment, leader.node, own.node);
     obstacles.retain(|obstacle| obstacle.stops_messages());
     let part = match vote {
         _ if own.node == leader.node => Part::Leads,
@@ -65,41 +65,30 @@ fn beside_leader(moment: Moment<'_>, leader: &NodeFrame, own: &NodeFrame) -> Nod
 }
 
 /// What else is most worth knowing about a leader.
-fn aside(moment: Moment<'_>, leader: &NodeFrame, victory: Option<EventId>) -> Option<Outlook> {
+fn aside(moment: Moment<'_>, leader: &NodeFrame, victory: Option<EventId>) -> Option<Aside> {
     if let Some(old) = moment.leaders().find(|own| own.term < leader.term) {
-        return Some(Outlook::OldLeader(old.node));
+        return Some(Aside::OldLeader(old.node));
     }
     if let Some(rival) = victory.and_then(|won| beaten_rival(moment, leader, won)) {
         return Some(rival);
     }
-    let faults = Faults::of(moment);
     let is_heard = moment.running().all(|own| {
-        faults.on_link(leader.node, own.node).is_empty()
+        on_link(moment, leader.node, own.node).is_empty()
             && of_timer(moment, own).is_empty()
             && own.leader == Some(leader.node)
     });
     let sends_heartbeats = moment.system().has_raft_log() && moment.frame.raft_settings().sending();
     let has_others = moment.running().count() > 1;
-    (victory.is_some() && is_heard && sends_heartbeats && has_others).then_some(Outlook::Heartbeats)
+    (victory.is_some() && is_heard && sends_heartbeats && has_others).then_some(Aside::Heartbeats)
 }
 
-/// Why another node that has stood since the previous leader's victory did not win instead.
-fn beaten_rival(moment: Moment<'_>, leader: &NodeFrame, victory: EventId) -> Option<Outlook> {
-    let earlier = moment.recent().rev().skip_while(|(id, _)| *id >= victory);
-    let since_previous = earlier.take_while(|(_, event)| {
-        !matches!(
-            event.kind,
-            EventKind::Node {
-                event: NodeEvent::Became {
-                    role: Role::Leader,
-                    ..
-                },
-                ..
-            }
-        )
-    });
-    let requests = Vec::from_iter(since_previous.filter_map(|(_, event)| match event.kind {
-        EventKind::Delivered { packet, .. } if packet.kind == MessageKind::VoteRequest => {
+/// Why another node that has stood in the leader's term did not win it.
+fn beaten_rival(moment: Moment<'_>, leader: &NodeFrame, victory: EventId) -> Option<Aside> {
+    let earlier = moment.recent().take_while(|(id, _)| *id < victory);
+    let requests = Vec::from_iter(earlier.filter_map(|(_, event)| match event.kind {
+        EventKind::Sent { packet, .. }
+            if packet.kind == MessageKind::VoteRequest && u64::from(packet.term) == leader.term =>
+        {
             Some(packet)
         }
         _ => None,
@@ -114,10 +103,11 @@ fn beaten_rival(moment: Moment<'_>, leader: &NodeFrame, victory: EventId) -> Opt
             .filter(|request| request.from != leader.node)
     };
     let outdated = rivals().find(|rival| log_ahead(end_of_log(own), end_of_log(rival)).is_some());
-    let equal = rivals().find(|rival| rival.term == own.term);
     outdated
-        .map(|rival| Outlook::OutdatedRival(rival.from))
-        .or(equal.map(|rival| Outlook::OutvotedRival(rival.from)))
+        .map(|rival| Aside::OutdatedRival(rival.from))
+        .or(rivals()
+            .next()
+            .map(|rival| Aside::OutvotedRival(rival.from)))
 }
 
 /// The recent event in which a node took a role in its present term.
@@ -164,25 +154,4 @@ fn candidacy(moment: Moment<'_>, leader: &NodeFrame) -> Candidacy {
         (true, false) => Candidacy::TimedOutFirst,
         (false, _) => Candidacy::Other,
     }
-}
-
-/// Why a server of Redis is the primary.
-pub(super) fn of_primary(moment: Moment<'_>, primary: &NodeFrame) -> Analysis {
-    let reason = if primary.term == 0 {
-        Reason::FirstPrimary
-    } else {
-        Reason::Promoted
-    };
-    let nodes = moment.nodes().map(|own| {
-        let part = match own.role() {
-            _ if own.node == primary.node => Part::Leads,
-            Some(Role::Leader) => Part::OldLeader(own.term),
-            _ if own.leader == Some(primary.node) => Part::Follows,
-            _ => Part::NoLeader,
-        };
-        NodeReason::unless(Vec::from_iter(absence(own)), own.node, part)
-    });
-    Analysis::new(Status::Reached, reason)
-        .with_nodes(nodes)
-        .caused_by(became(moment, primary, Role::Leader))
 }

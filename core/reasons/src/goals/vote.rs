@@ -4,12 +4,14 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, LossReason, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::ballot::Ballot;
+use super::ballot::{Ballot, was_ignored_for_leader};
 use super::election;
 use crate::analysis::Analysis;
-use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
-use crate::obstacle::{Faults, Obstacle, held_between};
+use crate::answer::{Aside, Claim, NodeReason, Part, Status};
+use crate::forecast::Goal;
+use crate::obstacle::{Obstacle, held_between, round_trip};
 use crate::question::Moment;
+use crate::quorum::is_open;
 use crate::reason::{Reason, Unknown};
 use crate::refusal::{Refusal, log_ahead};
 
@@ -38,7 +40,7 @@ pub(super) fn answer(moment: Moment<'_>, voter: &NodeFrame) -> (Claim, Analysis)
     if matches!(voter.role(), Some(Role::Candidate | Role::PreCandidate)) {
         return (
             Claim::NotElected(voter.node),
-            election::of_candidate(moment, voter),
+            election::of_candidate(moment, voter).towards(Goal::Victory(voter.node)),
         );
     }
     let Some(candidate) = latest_candidate(moment, voter) else {
@@ -53,7 +55,10 @@ pub(super) fn answer(moment: Moment<'_>, voter: &NodeFrame) -> (Claim, Analysis)
     let (claim, found) = match (vote, requests.first()) {
         (Some(chosen), _) => voted(moment, voter, chosen, &requests),
         (None, Some(request)) => asked(moment, voter, *request),
-        (None, None) => (silent, not_asked(moment, voter, candidate)),
+        (None, None) => (
+            silent,
+            not_asked(moment, voter, candidate).towards(Goal::Vote(voter.node)),
+        ),
     };
     let is_standing = matches!(candidate.role(), Some(Role::Candidate | Role::PreCandidate));
     if is_standing && found.nodes.is_empty() {
@@ -76,14 +81,18 @@ pub(super) fn answer(moment: Moment<'_>, voter: &NodeFrame) -> (Claim, Analysis)
 
 /// The candidate or winner of the latest election that concerns a voter. One that it cannot hear counts only if there is no other.
 fn latest_candidate<'a>(moment: Moment<'a>, voter: &NodeFrame) -> Option<&'a NodeFrame> {
-    let faults = Faults::of(moment);
     let has_stood = moment.nodes().filter(|own| {
-        own.vote == Some(own.node) && own.term >= voter.term
+        // A restored cluster begins in term 1, with a vote that is only written to its disks.
+        let is_restored = own.term == 1
+            && moment
+                .last_reset(own.node)
+                .is_some_and(|(_, is_founded)| is_founded);
+        own.vote == Some(own.node) && own.term >= voter.term && !is_restored
             || own.role() == Some(Role::PreCandidate)
     });
     has_stood.max_by_key(|own| {
         (
-            faults.is_open(own.node, voter.node) && own.node != voter.node
+            is_open(moment.frame, own.node, voter.node) && own.node != voter.node
                 || voter.vote == Some(own.node) && voter.term == own.term && voter.leader.is_none(),
             own.term + u64::from(own.role() == Some(Role::PreCandidate)),
             own.role() == Some(Role::Leader),
@@ -145,12 +154,22 @@ fn voted(
     };
     let cast = moment.reports().rev().find(|(_, node, report)| {
         *node == voter.node
-            && matches!(report, NodeEvent::Voted { term, .. } if *term == voter.term)
+            && matches!(**report, NodeEvent::Voted { term, candidate: chosen } if (term, chosen) == (voter.term, candidate))
     });
     let cast = cast.map(|(id, ..)| id);
+    // A loaded table and a restored disk come with votes that no election has brought about.
+    if cast.is_none() && (moment.sees_whole_run() || moment.frame.has_broken_assumptions()) {
+        return (
+            Claim::Voted {
+                voter: voter.node,
+                candidate,
+            },
+            Analysis::unknown(Unknown::NotRecorded),
+        );
+    }
     let refused_later = refused.filter(|request| cast.is_none_or(|id| id < request.event));
     let found = Analysis::new(Status::Reached, reason)
-        .then(refused_later.map(|request| Outlook::AlsoRefused(request.packet.from)))
+        .with_aside(refused_later.map(|request| Aside::AlsoRefused(request.packet.from)))
         .caused_by(cast);
     let claim = Claim::Voted {
         voter: voter.node,
@@ -181,23 +200,38 @@ fn asked(moment: Moment<'_>, voter: &NodeFrame, request: Request) -> (Claim, Ana
             }
         }
         Fate::Ignored if voter.term > term => Reason::LaterTerm(voter.term),
+        Fate::Ignored if !was_ignored_for_leader(moment, voter, request.event) => {
+            Reason::Unknown(Unknown::NotRecorded)
+        }
         Fate::Ignored if moment.system() == SystemKind::Etcd => {
             Reason::LeaderStillTrusted(candidate, vec![voter.node])
         }
         Fate::Ignored if moment.system() == SystemKind::Raft => Reason::Disregarded(candidate),
         Fate::Lost(LossReason::ReceiverDown) => Reason::WasDown(candidate),
         Fate::Lost(_) => Reason::RequestLost(candidate),
-        // The voter has crashed before its vote was on the disk, or has moved on to a later term.
+        Fate::Granted
+            if moment
+                .last_reset(voter.node)
+                .is_some_and(|(id, _)| id > request.event) =>
+        {
+            Reason::Wiped(vec![voter.node])
+        }
+        Fate::Granted
+            if voter.term <= term && has_crashed_since(moment, voter.node, request.event) =>
+        {
+            Reason::VoteNotSynced
+        }
         Fate::Granted | Fate::Ignored => Reason::Unknown(Unknown::NotRecorded),
-    };
-    let status = match reason {
-        Reason::Unknown(_) => Status::Unknown,
-        _ => Status::Impossible,
     };
     (
         claim,
-        Analysis::new(status, reason).caused_by(Some(request.event)),
+        Analysis::new(Status::Failed, reason).caused_by(Some(request.event)),
     )
+}
+
+fn has_crashed_since(moment: Moment<'_>, voter: NodeId, event: EventId) -> bool {
+    let mut later = moment.since(event);
+    later.any(|(_, it)| matches!(it.kind, EventKind::Node { node, event: NodeEvent::Crashed(_) } if node == voter))
 }
 
 /// Why a voter that had not voted in the term has refused a request of that term.
@@ -243,7 +277,7 @@ fn refusal_of(moment: Moment<'_>, voter: &NodeFrame, request: Request) -> Reason
 /// A voter that no request of the term has recently reached or missed.
 fn not_asked(moment: Moment<'_>, voter: &NodeFrame, candidate: &NodeFrame) -> Analysis {
     if !candidate.configuration.is_voter(voter.node) {
-        return Analysis::new(Status::Impossible, Reason::NotAVoter);
+        return Analysis::new(Status::Failed, Reason::NotAVoter);
     }
     let is_request = |packet: &Packet| {
         matches!(
@@ -259,18 +293,23 @@ fn not_asked(moment: Moment<'_>, voter: &NodeFrame, candidate: &NodeFrame) -> An
             .iter()
             .any(|it| is_request(&it.packet))
     {
-        return Analysis::unknown(Unknown::NotRecorded);
+        let reason = if moment.sees_whole_run() {
+            Reason::NotAsked(candidate.node)
+        } else {
+            Reason::Unknown(Unknown::NotRecorded)
+        };
+        return Analysis::new(Status::Failed, reason);
     }
-    let mut obstacles = Faults::of(moment).round_trip(candidate.node, voter.node);
+    let mut obstacles = round_trip(moment, candidate.node, voter.node);
     // What stops the reply does not stop the vote.
     obstacles.retain(|it: &Obstacle| {
         it.is_lasting() && it.wire().is_none_or(|(_, to)| to == voter.node)
     });
     obstacles.extend(held_between(moment, candidate.node, voter.node, is_request));
     let Some(first) = obstacles.first().copied() else {
-        return Analysis::under_way(moment, Reason::RequestUnderWay(candidate.node));
+        return Analysis::open(Reason::RequestUnderWay(candidate.node), []);
     };
-    Analysis::new(Status::Hindered, Reason::Obstacle(first)).with_nodes([NodeReason::unless(
+    Analysis::new(Status::Obstructed, Reason::Obstacle(first)).with_nodes([NodeReason::unless(
         obstacles,
         voter.node,
         Part::NotAskedYet,

@@ -58,6 +58,7 @@ pub(super) fn question(claim: &Claim) -> Wording {
         }
         Claim::Unchanged(key) => wording!("Why has {key} not changed?", key = shown(key)),
         Claim::Behind(node) => wording!("Why is {node} behind?", node = *node),
+        Claim::Differs(node) => wording!("Why does {node} have another value?", node = *node),
         Claim::Waits => wording!("Why is the client waiting?"),
         Claim::GotOk => wording!("Why did the client get OK?"),
         Claim::GotValue(Some(value)) => {
@@ -113,6 +114,7 @@ pub(super) fn claim(claim: &Claim) -> Wording {
         Claim::HasValue { key, value: None } => wording!("{key} has no value", key = shown(key)),
         Claim::Unchanged(key) => wording!("{key} has not changed", key = shown(key)),
         Claim::Behind(node) => wording!("The catalog of {node} is behind", node = *node),
+        Claim::Differs(node) => wording!("The value at {node} differs", node = *node),
         Claim::Waits => wording!("The client is waiting"),
         Claim::GotOk => wording!("The client got OK"),
         Claim::GotValue(Some(value)) => wording!("The client read {value}", value = shown(value)),

@@ -1,14 +1,16 @@
 //! Puts an answer into words. The console prints them as they are, and the app translates them.
 //!
-//! The first sentence joins a claim and a reason with "because", so each reason is a clause that can follow that word. The second
-//! sentence is the outlook.
+//! The first sentence joins a claim and a reason with "because", so each reason is a clause that can follow that word. An aside
+//! and a forecast may follow.
 
 mod arguments;
+mod asides;
 mod claims;
+mod forecasts;
 mod nodes;
 mod obstacles;
-mod outlooks;
 mod reasons;
+mod redis;
 mod writes;
 
 pub use writes::{is_book, value_with_key};
@@ -16,6 +18,7 @@ pub use writes::{is_book, value_with_key};
 use glassraft_base::{Wording, wording};
 
 use crate::answer::Answer;
+use crate::forecast::Forecast;
 use crate::question::UnknownSubject;
 use crate::reason::Reason;
 
@@ -26,7 +29,7 @@ impl Answer {
         claims::question(&self.claim)
     }
 
-    /// The reason and what would change it, in one or two sentences.
+    /// The reason in one or two sentences, and then those of the forecast.
     #[must_use]
     pub fn sentences(&self) -> Vec<Wording> {
         if let Reason::Unknown(unknown) = self.reason {
@@ -37,8 +40,9 @@ impl Answer {
             claim = claims::claim(&self.claim),
             reason = self.reason.clause()
         );
-        let outlook = self.outlook.as_ref().map(outlooks::outlook);
-        [first].into_iter().chain(outlook).collect()
+        let aside = self.aside.as_ref().map(asides::aside);
+        let forecast = self.forecast.iter().flat_map(Forecast::sentences);
+        [first].into_iter().chain(aside).chain(forecast).collect()
     }
 }
 
@@ -50,7 +54,6 @@ impl UnknownSubject {
             Self::Node(node) => wording!("there is no node {node}", node = *node),
             Self::Entry(index) => wording!("no log has an entry {index}", index = *index),
             Self::Request(id) => wording!("there is no recent request {number}", number = id.0),
-            Self::Key(key) => wording!("no node has the key {key}", key = arguments::shown(key)),
         }
     }
 }

@@ -12,6 +12,7 @@ impl NodeReason {
     pub fn label(&self) -> Wording {
         match self.part {
             Part::Obstructed(obstacle) => obstacles::label(obstacle, self.node),
+            Part::Wiped => wording!("down, disk wiped"),
             Part::Running => wording!("is running"),
             Part::Learner => wording!("learner, not counted"),
             Part::NoMember => wording!("is not a member"),
@@ -28,6 +29,7 @@ impl NodeReason {
             Part::NotAskedYet => wording!("has not voted yet"),
             Part::MessageLost => wording!("message was lost"),
             Part::Refused => wording!("refused its vote"),
+            Part::Ignored => wording!("ignored the request"),
             Part::LogAhead => wording!("log is ahead"),
             Part::LogBehind => wording!("log is behind"),
             Part::TrustsLeader(node) => wording!("still follows {node}", node = node),

@@ -1,9 +1,7 @@
-//! The words of each obstacle: below its node, in a sentence, and on the button that repairs it.
+//! The words of each obstacle: below its node, and in a sentence.
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_world::Action;
 
-use crate::answer::Repair;
 use crate::obstacle::Obstacle;
 
 /// An obstacle as it stands below a node.
@@ -11,6 +9,7 @@ pub(super) fn label(obstacle: Obstacle, node: NodeId) -> Wording {
     match obstacle {
         Obstacle::Removed(_) => wording!("was removed"),
         Obstacle::Down(_) => wording!("is down"),
+        Obstacle::NeverStarted(_) => wording!("was never started"),
         Obstacle::Paused(_) => wording!("is paused"),
         Obstacle::Cut {
             from,
@@ -42,6 +41,10 @@ pub(super) fn clause(obstacle: Obstacle) -> Wording {
             wording!("{node} has been removed from the cluster", node = node)
         }
         Obstacle::Down(node) => wording!("{node} is down", node = node),
+        Obstacle::NeverStarted(node) => wording!(
+            "{node} counts as a voter, but has never been started",
+            node = node
+        ),
         Obstacle::Paused(node) => wording!("{node} is paused", node = node),
         Obstacle::Cut {
             from,
@@ -80,36 +83,5 @@ pub(super) fn clause(obstacle: Obstacle) -> Wording {
         ),
         Obstacle::NoOwnEntry(node) => wording!("{node} has no entry of its own term", node = node),
         Obstacle::PausedClient(_) => wording!("its process is paused"),
-    }
-}
-
-/// What a button says that removes only this obstacle.
-fn remedy(obstacle: Obstacle) -> Wording {
-    match obstacle {
-        Obstacle::Removed(node) | Obstacle::Down(node) => wording!("Restart {node}", node = node),
-        Obstacle::Paused(node) => wording!("Resume {node}", node = node),
-        Obstacle::Cut { .. } | Obstacle::Lossy { .. } | Obstacle::SlowLink { .. } => {
-            wording!("Repair the link")
-        }
-        Obstacle::FullDisk(_) | Obstacle::SlowDisk(_) => wording!("Repair the disk"),
-        Obstacle::Held { .. } => wording!("Release the message"),
-        Obstacle::FastClock(_) | Obstacle::SlowClock(_) | Obstacle::ChangedTimeout(_) => {
-            wording!("Repair its timing")
-        }
-        Obstacle::NoOwnEntry(_) => wording!("Append an entry"),
-        Obstacle::PausedClient(_) => wording!("Resume the client"),
-    }
-}
-
-impl Repair {
-    /// What the repair's button says.
-    #[must_use]
-    pub fn label(&self) -> Wording {
-        let mut remedies = self.removes.iter().map(|obstacle| remedy(*obstacle));
-        match remedies.next() {
-            _ if self.actions == [Action::Heal] => wording!("Heal the network"),
-            Some(first) if remedies.all(|other| other == first) => first,
-            _ => wording!("Repair its faults"),
-        }
     }
 }

@@ -3,7 +3,8 @@
 use glassraft_base::text::shorten;
 use glassraft_base::{NodeId, Wording, wording};
 
-use super::obstacles;
+use super::arguments::shown;
+use super::{obstacles, redis};
 use crate::quorum::NoQuorum;
 use crate::reason::{Candidacy, Reason, Unknown};
 use crate::refusal::Refusal;
@@ -28,10 +29,7 @@ impl Reason {
             Self::NewestHistory => wording!(
                 "it had the newest history in its quorum, and the highest number breaks a tie"
             ),
-            Self::FirstPrimary => {
-                wording!("it was set up as one, and the sentinels have promoted no other server")
-            }
-            Self::Promoted => wording!("a majority of the sentinels agreed to promote it"),
+            Self::Redis(reason) => redis::clause(*reason),
 
             Self::NoQuorum(NoQuorum::TooFew(up)) => match up.count {
                 0 => wording!("none of the voters is running"),
@@ -73,6 +71,10 @@ impl Reason {
             ),
             Self::Resigned(leader) => wording!(
                 "{leader} had not heard from a majority, and stepped down (CheckQuorum)",
+                leader = *leader
+            ),
+            Self::LeaseExpired(leader) => wording!(
+                "{leader} had not heard from a majority before its lease ran out, and stepped down",
                 leader = *leader
             ),
             Self::NoTimeoutYet => {
@@ -133,9 +135,9 @@ impl Reason {
                     node = *node
                 ),
             },
-            Self::Unwinnable(node, term) => wording!(
-                "{node} can no longer get the votes of a majority in term {term}",
-                node = *node,
+            Self::TermWon(leader, term) => wording!(
+                "{leader} has already won term {term}",
+                leader = *leader,
                 term = *term
             ),
             Self::VotesLost(node, voters) => wording!(
@@ -143,20 +145,10 @@ impl Reason {
                 node = *node,
                 voters = &voters[..]
             ),
-            Self::VotesTooLate => {
-                wording!("the candidates keep timing out before their votes arrive")
-            }
-            Self::Disruptor(node) => wording!(
-                "{node} cannot win, but keeps starting elections",
-                node = *node
-            ),
             Self::SameTimeouts => {
                 wording!("all nodes have the same timeout, so they keep splitting the votes")
             }
             Self::SuccessorPending => wording!("a majority has yet to agree on a successor"),
-            Self::TooFewSentinels => {
-                wording!("no sentinel reaches the majority that a failover needs")
-            }
 
             Self::NoElectionYet => wording!("no node is asking for its vote"),
             Self::OwnCandidacy => wording!("every candidate does so when it starts an election"),
@@ -190,6 +182,11 @@ impl Reason {
                 "it was down when the RequestVote of {node} arrived",
                 node = *node
             ),
+            Self::NotAsked(node) => wording!(
+                "no RequestVote of {node} has reached it in that election",
+                node = *node
+            ),
+            Self::VoteNotSynced => wording!("it crashed before its vote was on disk"),
 
             Self::Acknowledged(leader) => wording!(
                 "{leader} learned that a majority had stored it",
@@ -255,6 +252,19 @@ impl Reason {
                 "{nodes} crashed before the entry was on disk",
                 nodes = &nodes[..]
             ),
+            Self::Wiped(nodes) => wording!("you wiped the data of {nodes}", nodes = &nodes[..]),
+            Self::NewCluster(nodes) => wording!(
+                "a new cluster with a new log was started at {nodes}",
+                nodes = &nodes[..]
+            ),
+            Self::LaterEpoch(epoch) => wording!(
+                "a majority has adopted the history of epoch {epoch}, which lacks it",
+                epoch = *epoch
+            ),
+            Self::Truncated(nodes) => wording!(
+                "it was dropped at {nodes} for the history of a later leader",
+                nodes = &nodes[..]
+            ),
 
             Self::LastWrite(index) => wording!(
                 "entry {index} is the last write of that key that has been applied",
@@ -270,6 +280,14 @@ impl Reason {
                 index = *index,
                 reason = inner.clause()
             ),
+            Self::OldEntry(index, inner) => wording!(
+                "the old entry {index} was not committed, since {reason}",
+                index = *index,
+                reason = inner.clause()
+            ),
+            Self::FromBackup => {
+                wording!("that was its value in the backup from which the cluster was restored")
+            }
             Self::EntryUnderWay(node, index) => wording!(
                 "entry {index} has not reached {node} yet",
                 node = *node,
@@ -297,9 +315,6 @@ impl Reason {
                 node = *node,
                 leader = *leader
             ),
-            Self::Asynchronous => {
-                wording!("a primary of Redis answers at once, and replicates the write afterwards")
-            }
 
             Self::LeaderUnknown(node) => {
                 wording!("{node} has not heard from the leader yet", node = *node)
@@ -341,6 +356,10 @@ impl Reason {
                 leader = *leader
             ),
             Self::ResponseUnderWay => wording!("the response has not reached it yet"),
+            Self::Queued(name) => wording!(
+                "another client is ahead of it in the queue for {name}",
+                name = shown(name)
+            ),
 
             Self::EntryApplied(index) => wording!(
                 "its request was committed as entry {index}, and then applied",
@@ -353,13 +372,16 @@ impl Reason {
             Self::ConfirmedRead => {
                 wording!("that was the committed state after a majority had confirmed the leader")
             }
+            Self::PastRevision(revision) => wording!(
+                "it asked for the state at revision {revision}",
+                revision = revision.unsigned_abs()
+            ),
             Self::LocalRead(node) => wording!(
                 "{node} answered from its own catalog, without asking any other node",
                 node = *node
             ),
-            Self::Error(node, error) => wording!(
-                "its request failed at {node} with “{error}”",
-                node = *node,
+            Self::Error(error) => wording!(
+                "its request failed with “{error}”",
                 error = shorten(
                     error
                         .lines()

@@ -1,235 +1,218 @@
-//! Tests the answers by experiment, in random states with all the faults of `soak`.
+//! Tests the answers by experiment, in random states of every system.
 //!
-//! Each open goal of a state is tried in copies of the world. If it is called blocked or impossible, the first copy runs on unchanged, and
-//! must not reach it. The second copy takes the offered repairs, and must reach the goal or learn why that is impossible. One fault can
-//! hide another, so a goal that is still open much later is asked about again, and the new repairs are taken too.
+//! Every kind of question is asked. The real run then carries out each forecast with its repairs (`future.rs`), the trace has to confirm
+//! what is said about the past (`past.rs`), the frame what is said about the present (`facts.rs`), and the caption must not disagree.
 
-use std::rc::Rc;
-
-use glassraft_base::Micros;
-use glassraft_raft::Order;
-use glassraft_reasons::{Answer, Moment, Outlook, Status, why};
-use glassraft_run::soak::{SoakOptions, soak};
-use glassraft_run::{Frame, NodeFrame, NodeState, Recording, Replay, ReplayTarget, Run};
+use glassraft_explanation::outcome::Finding;
+use glassraft_explanation::story::Stories;
+use glassraft_reasons::{
+    Answer, Aside, Claim, Ending, Forecast, Moment, Question, Status, forecast, why,
+};
+use glassraft_run::Run;
 use glassraft_sample::{report, sample_size};
-use glassraft_world::{Action, SystemKind, Workload};
+use glassraft_world::SystemKind;
 
-use super::goals::Goal;
+use super::facts::is_true;
+use super::future::carry_out;
+use super::past::confirm;
+use super::states::{State, questions_in};
 
-const STEP_US: Micros = 50_000;
-
-/// How long a goal that is called blocked is watched.
-const WATCH_US: Micros = 20_000_000;
-
-/// How long a goal may take before it is asked about again.
-const PATIENCE_US: Micros = 15_000_000;
-
-/// How often a goal is asked about. Messages that were sent over a slow link can take minutes.
-const MAX_ROUNDS: usize = 16;
+const STATES: u64 = 2_000;
 
 #[test]
-fn the_reasons_of_etcd_hold_in_random_states() {
-    check_states(SystemKind::Etcd);
+fn the_answers_of_etcd_hold_in_random_states() {
+    check_states(SystemKind::Etcd, 60).has_few_unknown();
 }
 
 #[test]
-fn the_reasons_of_the_papers_raft_hold_in_random_states() {
-    check_states(SystemKind::Raft);
+fn the_answers_of_the_papers_raft_hold_in_random_states() {
+    check_states(SystemKind::Raft, 60).has_few_unknown();
 }
 
 #[test]
-fn the_experiment_fails_if_a_kind_of_obstacle_is_left_out() {
-    let blind_spots: [(&str, Blindness); 4] = [
-        ("cut links", |frame| frame.links = Rc::default()),
-        ("full disks", |frame| {
-            change_nodes(frame, |own| own.machine.disk_full = false);
-        }),
-        ("pauses", |frame| {
-            change_nodes(frame, |own| {
-                if let NodeState::Paused(role) = own.state {
-                    own.state = NodeState::Up(role);
-                }
-            });
-        }),
-        ("crashes", |frame| {
-            change_nodes(frame, |own| {
-                if own.state == NodeState::Down {
-                    own.state = NodeState::Up(glassraft_base::Role::Follower);
-                }
-            });
-        }),
-    ];
-    for system in [SystemKind::Etcd, SystemKind::Raft] {
-        for (kind, blindness) in blind_spots {
-            let fails = |seed| {
-                State::random(system, seed, blindness)
-                    .check(&mut Counts::default())
-                    .is_err()
+fn the_answers_of_consul_hold_in_random_states() {
+    check_states(SystemKind::Consul, 20);
+}
+
+#[test]
+fn the_answers_of_zookeeper_hold_in_random_states() {
+    check_states(SystemKind::ZooKeeper, 20);
+}
+
+#[test]
+fn the_answers_of_redis_hold_in_random_states() {
+    check_states(SystemKind::Redis, 20);
+}
+
+#[test]
+fn the_experiment_rejects_a_forecast_that_lacks_one_of_its_repairs() {
+    let mut rejected = 0;
+    for seed in 0..40 {
+        let state = State::random(SystemKind::Etcd, seed);
+        for answer in answers(&state.run()) {
+            let Some(whole) = answer
+                .forecast
+                .as_ref()
+                .filter(|it| matches!(it.ending, Ending::Committed(_)))
+            else {
+                continue;
             };
-            assert!((0..500).any(fails), "{system:?} passes without {kind}");
+            for place in 0..whole.repairs.len() {
+                let mut fewer = whole.clone();
+                fewer.repairs.remove(place);
+                assert!(
+                    carry_out(state.run(), &answer, &fewer).is_err(),
+                    "seed {seed}: {}",
+                    described(&answer)
+                );
+                rejected += 1;
+            }
         }
     }
+    assert!(rejected > 0);
 }
 
-fn check_states(system: SystemKind) {
-    let mut counts = Counts::default();
-    let failures = (0..sample_size(150, 2_000)).filter_map(|seed| {
-        let failure = State::random(system, seed, |_| {})
-            .check(&mut counts)
-            .err()?;
-        Some(format!("seed {seed}: {failure}"))
-    });
-    let failures = Vec::from_iter(failures);
-    report(&format!("{counts:?}"));
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(
-        50 * counts.unknown <= counts.answers,
-        "too many answers cannot tell: {counts:?}"
-    );
-    assert!(counts.blocked > 0 && counts.repaired > 0, "{counts:?}");
-    assert!(
-        20 * counts.repaired_again <= counts.repaired,
-        "too many repairs are not enough: {counts:?}"
-    );
-}
-
-/// Hides a kind of fault in the frame that the answers see.
-type Blindness = fn(&mut Frame);
-
-fn change_nodes(frame: &mut Frame, change: fn(&mut NodeFrame)) {
-    frame.nodes.iter_mut().map(Rc::make_mut).for_each(change);
-}
-
-/// What has become of the open goals.
 #[derive(Debug, Default)]
 struct Counts {
     answers: usize,
     unknown: usize,
-    blocked: usize,
-    /// The goals for which the first answer has offered repairs.
+    /// The answers about something that may still happen, those of them that have a forecast, and those that have repairs.
+    open: usize,
+    forecast: usize,
     repaired: usize,
-    /// Those of them that needed further repairs.
-    repaired_again: usize,
-    /// The goals that needed repairs although the first answer had offered none.
-    repaired_later: usize,
-    reached: usize,
-    impossible: usize,
 }
 
-/// A moment of a soak, at which its clients have stopped sending new requests.
-struct State {
-    recording: Rc<Recording>,
-    delay_us: Micros,
-    blindness: Blindness,
+impl Counts {
+    fn has_few_unknown(&self) {
+        assert!(
+            50 * self.unknown <= self.answers,
+            "too many answers cannot tell: {self:?}"
+        );
+    }
 }
 
-impl State {
-    fn random(system: SystemKind, seed: u64, blindness: Blindness) -> Self {
-        let events = 500 + seed * 7_919 % 5_000;
-        Self {
-            recording: Rc::new(soak(seed, SoakOptions::of_system(system, events)).recording),
-            delay_us: seed * 104_729 % 300_000,
-            blindness,
-        }
-    }
-
-    fn copy(&self) -> Run {
-        let mut replay = Replay::new(Rc::clone(&self.recording), ReplayTarget::LastAction).unwrap();
-        replay.advance(|| false).unwrap();
-        let mut run = replay.into_run().unwrap();
-        run.advance(run.now() + self.delay_us);
-        let workload = Workload {
-            clients: 0,
-            ..Workload::default()
-        };
-        run.act(Action::Workload { workload }).unwrap();
-        run
-    }
-
-    fn ask(&self, run: &Run, goal: &Goal) -> Option<Answer> {
-        let mut frame = run.frame().clone();
-        (self.blindness)(&mut frame);
-        why(
-            Moment {
-                frame: &frame,
-                ..Moment::of(run)
-            },
-            &goal.question(),
-        )
-        .ok()
-    }
-
-    fn check(&self, counts: &mut Counts) -> Result<(), String> {
-        let run = self.copy();
-        for goal in Goal::open_in(&run) {
-            let answer = self
-                .ask(&run, &goal)
-                .ok_or(format!("{goal:?} is not found"))?;
-            let failure =
-                |what: String| format!("{goal:?} {what}\n  at first: {}", described(&answer));
+fn check_states(system: SystemKind, usual: u64) -> Counts {
+    let mut counts = Counts::default();
+    let mut failures = Vec::new();
+    for seed in 0..sample_size(usual, STATES) {
+        let state = State::random(system, seed);
+        let run = state.run();
+        let findings = caption(&run);
+        for answer in answers(&run) {
             counts.answers += 1;
             counts.unknown += usize::from(answer.status == Status::Unknown);
-            counts.blocked += usize::from(answer.status == Status::Blocked);
-            if matches!(answer.status, Status::Blocked | Status::Impossible)
-                && runs_to(&mut self.copy(), &goal, WATCH_US)
-            {
-                return Err(failure("is reached without any repair".to_owned()));
-            }
-            if answer.status != Status::Unknown {
-                self.follow_advice(&goal, counts).map_err(failure)?;
+            counts.open += usize::from(answer.may_have_forecast());
+            counts.forecast += usize::from(answer.forecast.is_some());
+            counts.repaired += usize::from(
+                answer
+                    .forecast
+                    .as_ref()
+                    .is_some_and(|it| !it.repairs.is_empty()),
+            );
+            if let Err(failure) = check(&state, &run, &findings, &answer) {
+                failures.push(format!(
+                    "{system:?}, seed {seed}, {:?}: {failure}: {}",
+                    answer.question,
+                    described(&answer)
+                ));
             }
         }
-        Ok(())
     }
-
-    /// Takes the repairs that the answers offer, until the goal is reached or impossible.
-    fn follow_advice(&self, goal: &Goal, counts: &mut Counts) -> Result<(), String> {
-        let mut run = self.copy();
-        let mut repaired_in = Vec::new();
-        let mut last = None;
-        for round in 0..MAX_ROUNDS {
-            let answer = self.ask(&run, goal).ok_or("is forgotten")?;
-            let start = run.trace().len();
-            for action in answer.repairs.iter().flat_map(|repair| &repair.actions) {
-                run.act(action.clone())
-                    .map_err(|error| format!("has a repair that fails: {action:?}: {error}"))?;
-            }
-            if !answer.repairs.is_empty() {
-                repaired_in.push(round);
-            }
-            if let Some(leader) = run.frame().leader().map(|own| own.node)
-                && answer.outlook == Some(Outlook::NextCommitOverrules)
-            {
-                // Only the paper's Raft has this order, and only it needs a write.
-                let _refused = run.act(Order::Propose { count: 1 }.at(leader));
-            }
-            let is_over = matches!(answer.status, Status::Impossible | Status::Unknown);
-            if is_over || goal.is_reached(&run, start) || runs_to(&mut run, goal, PATIENCE_US) {
-                let was_offered = repaired_in.first() == Some(&0);
-                counts.repaired += usize::from(was_offered);
-                counts.repaired_again += usize::from(was_offered && repaired_in.len() > 1);
-                counts.repaired_later += usize::from(!was_offered && !repaired_in.is_empty());
-                counts.unknown += usize::from(answer.status == Status::Unknown);
-                counts.impossible += usize::from(answer.status == Status::Impossible);
-                counts.reached += usize::from(!is_over);
-                return Ok(());
-            }
-            last = Some(answer);
-        }
-        Err(format!(
-            "stays open\n  at last: {}",
-            last.as_ref().map(described).unwrap_or_default()
-        ))
-    }
+    report(&format!("{counts:?}"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert!(counts.repaired > 0, "{counts:?}");
+    counts
 }
 
-/// Runs on for a while, and returns whether the goal is reached.
-fn runs_to(run: &mut Run, goal: &Goal, span_us: Micros) -> bool {
-    (0..span_us / STEP_US).any(|_| {
-        let start = run.trace().len();
-        run.advance(run.now() + STEP_US);
-        goal.is_reached(run, start)
-    })
+fn answers(run: &Run) -> Vec<Answer> {
+    let answer = |question: Question| {
+        let mut found = why(Moment::of(run), &question)
+            .unwrap_or_else(|error| panic!("{question:?} ends in {error:?}"));
+        found.forecast = forecast(&found, run);
+        found
+    };
+    questions_in(run).into_iter().map(answer).collect()
+}
+
+fn check(state: &State, run: &Run, findings: &[Finding], answer: &Answer) -> Result<(), String> {
+    if answer.status == Status::Unknown {
+        return Ok(());
+    }
+    if !is_true(answer, run.frame()) {
+        return Err("the frame does not confirm it".to_owned());
+    }
+    confirm(run, answer)?;
+    if let Some(finding) = findings
+        .iter()
+        .find(|finding| contradicts(finding, answer, run))
+    {
+        return Err(format!("the caption says {finding:?}"));
+    }
+    let Some(said) = &answer.forecast else {
+        return Ok(());
+    };
+    carry_out(state.run(), answer, said)?;
+    if !said.is_lost_otherwise {
+        return Ok(());
+    }
+    let ending = match said.ending {
+        Ending::Committed(index) => Ending::Lost(index),
+        _ => Ending::LostUnanswered,
+    };
+    let waiting = Forecast {
+        repairs: Vec::new(),
+        ending,
+        took_us: 0,
+        is_lost_otherwise: false,
+    };
+    carry_out(state.run(), answer, &waiting)
+        .map_err(|failure| format!("without the repairs, {failure}"))
+}
+
+/// What the caption says at the end of a run, if it is an outcome.
+fn caption(run: &Run) -> Vec<Finding> {
+    let mut stories = Stories::new(run);
+    stories.read(run, run.trace().len());
+    let outcome = stories.outcomes().at(run.trace().len(), run.now());
+    outcome.map(|own| own.findings.clone()).unwrap_or_default()
+}
+
+fn contradicts(finding: &Finding, answer: &Answer, run: &Run) -> bool {
+    match (finding, &answer.question) {
+        (
+            Finding::TookOver { leader, .. }
+            | Finding::StillLeads(leader, _)
+            | Finding::StillPrimary(leader, _),
+            Question::Leader,
+        ) => {
+            !matches!(answer.claim, Claim::Leads(node) | Claim::IsPrimary(node) if node == *leader)
+        }
+        (Finding::NoQuorum(_) | Finding::NoPrimary, Question::Leader) => {
+            answer.status == Status::Reached
+        }
+        (Finding::Writes { subjects, fate, .. }, Question::Request(id)) => {
+            let exchange = run.frame().exchanges().iter().rfind(|it| it.client == *id);
+            let is_meant = exchange.is_some_and(|it| {
+                let glassraft_run::Asked::Write(value) = &it.asked else {
+                    return false;
+                };
+                subjects
+                    .iter()
+                    .any(|own| own.written_key() == Some(&it.key) && own.value() == Some(value))
+            });
+            let ending = answer.forecast.as_ref().map(|it| it.ending);
+            let succeeds = answer.claim == Claim::GotOk
+                || answer.aside == Some(Aside::WriteCommitted)
+                || matches!(
+                    ending,
+                    Some(Ending::Response | Ending::Committed(_) | Ending::CommittedUnanswered)
+                );
+            let fails = answer.aside == Some(Aside::WriteLost)
+                || matches!(ending, Some(Ending::Lost(_) | Ending::LostUnanswered));
+            is_meant && (fate.is_lost() && succeeds || fate.is_committed() && fails)
+        }
+        _ => false,
+    }
 }
 
 fn described(answer: &Answer) -> String {
@@ -238,9 +221,5 @@ fn described(answer: &Answer) -> String {
         .nodes
         .iter()
         .map(|own| format!("[{} {}]", own.node, own.label()));
-    format!(
-        "{:?}: {}",
-        answer.status,
-        Vec::from_iter(sentences.chain(nodes)).join(" ")
-    )
+    Vec::from_iter(sentences.chain(nodes)).join(" ")
 }

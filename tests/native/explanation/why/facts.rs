@@ -91,7 +91,7 @@ fn all_answers(moment: Moment<'_>) -> Vec<Answer> {
     answers.chain(questions(moment)).collect()
 }
 
-fn is_true(answer: &Answer, frame: &Frame) -> bool {
+pub(super) fn is_true(answer: &Answer, frame: &Frame) -> bool {
     let node = |id: NodeId| &*frame.nodes[id.index()];
     let claim = match answer.claim {
         Claim::Leads(id) | Claim::IsPrimary(id) => node(id).state == NodeState::Up(Role::Leader),
@@ -125,10 +125,10 @@ fn is_true(answer: &Answer, frame: &Frame) -> bool {
     };
     claim
         && reason
-        && answer
-            .nodes
-            .iter()
-            .all(|own| has_part(node(own.node), own.part, frame))
+        && answer.nodes.iter().all(|own| match frame.node(own.node) {
+            Some(known) => has_part(known, own.part, frame),
+            None => own.part == Part::Obstructed(Obstacle::NeverStarted(own.node)),
+        })
 }
 
 fn has_part(node: &NodeFrame, part: Part, frame: &Frame) -> bool {
@@ -150,6 +150,7 @@ fn exists(obstacle: Obstacle, frame: &Frame) -> bool {
     let state = |id: NodeId| frame.node(id).map(|own| own.state);
     match obstacle {
         Obstacle::Down(id) => state(id) == Some(NodeState::Down),
+        Obstacle::NeverStarted(id) => state(id).is_none(),
         Obstacle::Paused(id) => matches!(state(id), Some(NodeState::Paused(_))),
         Obstacle::Cut {
             from,
@@ -157,10 +158,9 @@ fn exists(obstacle: Obstacle, frame: &Frame) -> bool {
             both_ways,
         } => frame.links.get(from, to).cut && frame.links.get(to, from).cut == both_ways,
         Obstacle::FullDisk(id) => frame.nodes[id.index()].machine.disk_full,
-        Obstacle::Held { sent, .. } => frame
-            .in_flight
-            .get(sent)
-            .is_some_and(|it| it.arrives_at.is_none()),
+        Obstacle::Held { sent, .. } => frame.in_flight.get(sent).is_some_and(|it| {
+            it.arrives_at.is_none() && !frame.links.get(it.packet.from, it.packet.to).cut
+        }),
         _ => true,
     }
 }

@@ -2,5 +2,7 @@
 
 mod experiment;
 mod facts;
-mod goals;
+mod future;
+mod past;
+mod states;
 mod transcripts;

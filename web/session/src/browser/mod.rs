@@ -63,7 +63,7 @@ pub use rendering::hand_to_yew;
 pub use repeated_input::ignore_repeated_input;
 pub use search::{has_command_key, index_file, is_search_key};
 pub use second_window::{SecondWindow, has_one_screen};
-pub use size::{Size, shrink_to_fit, use_size};
+pub use size::{Size, shrink_further, shrink_to_fit, use_size};
 pub use trace::{TraceError, TraceViewer, holds_trace};
 pub use undo_key::undo_key;
 

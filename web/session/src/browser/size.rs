@@ -61,11 +61,26 @@ const ZOOMS: [&str; 5] = ["", "0.93", "0.86", "0.79", "0.72"];
 
 /// Makes a text smaller until it ends within the element around it. Only the browser knows how wide its letters are.
 pub fn shrink_to_fit(text: &NodeRef) {
+    shrink(text, &ZOOMS);
+}
+
+/// Like [`shrink_to_fit`], but never makes the letters larger than they are.
+pub fn shrink_further(text: &NodeRef) {
+    let present = text
+        .cast::<HtmlElement>()
+        .and_then(|inner| inner.style().get_property_value("zoom").ok());
+    let first = ZOOMS
+        .iter()
+        .position(|zoom| Some(*zoom) == present.as_deref());
+    shrink(text, &ZOOMS[first.unwrap_or(0)..]);
+}
+
+fn shrink(text: &NodeRef, zooms: &[&str]) {
     let Some(inner) = text.cast::<HtmlElement>() else {
         return;
     };
     let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
-    for zoom in ZOOMS {
+    for zoom in zooms {
         let _never_fails = inner.style().set_property("zoom", zoom);
         let around = inner.parent_element();
         if around.is_none_or(|outer| bottom(&inner) <= bottom(&outer) + 0.5) {

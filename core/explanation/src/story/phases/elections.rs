@@ -7,6 +7,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 use glassraft_base::{NodeId, Role};
 use glassraft_reasons::refusal;
+use glassraft_reasons::split_vote;
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, MessageKind};
 
@@ -14,7 +15,7 @@ use super::phase::{Ballots, Content, Phase, Rank, quorum_of};
 use super::step::{Offer, Shared};
 use crate::narration::Refusal;
 use crate::quorum::{has_quorum, with_quorum};
-use crate::stop::split_vote;
+
 use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::StoryEvent;

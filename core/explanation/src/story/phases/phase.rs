@@ -7,7 +7,7 @@ use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{EventId, Milestone};
 
 use crate::narration::{Situation, Subject, Tally};
-use crate::quorum::is_up;
+use crate::quorum::{is_open, is_up};
 use crate::story::stage::Stage;
 
 /// A part of a story with one caption and one movement.
@@ -144,9 +144,8 @@ pub(super) fn quorum_of(node: &NodeFrame) -> Option<Tally> {
 pub(super) fn arriving(frame: &Frame) -> impl Iterator<Item = (Micros, &InFlightMessage)> {
     frame.in_flight.iter().filter_map(|flight| {
         let packet = &flight.packet;
-        let is_unhindered = !flight.is_delayed
-            && is_up(frame, packet.to)
-            && !frame.links.get(packet.from, packet.to).cut;
+        let is_unhindered =
+            !flight.is_delayed && is_up(frame, packet.to) && is_open(frame, packet.from, packet.to);
         if !is_unhindered {
             return None;
         }

@@ -6,7 +6,7 @@ use glassraft_world::SystemKind;
 
 use super::phase::{Content, Phase, Rank, Silence, arriving};
 use crate::narration::Situation;
-use crate::quorum::{has_quorum, is_up, with_quorum};
+use crate::quorum::{has_quorum, is_open, is_up, with_quorum};
 use crate::redis;
 use crate::story::stage::Stage;
 
@@ -33,7 +33,7 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
     );
     let is_silent = waiting.iter().all(|node| {
         node.role() == Some(Role::Follower)
-            && leaders().all(|leader| frame.links.get(leader.node, node.node).cut)
+            && leaders().all(|leader| !is_open(frame, leader.node, node.node))
             && !arriving(frame).any(|(_, flight)| {
                 flight.packet.to == node.node
                     && flight.packet.kind.is_from_leader()
@@ -65,7 +65,7 @@ pub(super) fn patience(frame: &Frame, since: Micros) -> Option<Phase> {
         let awaited = redis::contents(own).map_or(own.leader, |held| {
             (!held.sentinel.is_primary_down).then_some(held.sentinel.primary)
         })?;
-        let is_silent = !is_up(frame, awaited) || frame.links.get(awaited, own.node).cut;
+        let is_silent = !is_up(frame, awaited) || !is_open(frame, awaited, own.node);
         (is_silent && has_quorum(frame, own.node) && !has_quorum(frame, awaited)).then_some(timer)
     });
     let first = waiting

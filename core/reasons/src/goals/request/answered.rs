@@ -1,24 +1,40 @@
 //! Why a client got its answer, or got none.
 
+use bytes::Bytes;
+use glassraft_base::etcd_api::lock_name;
 use glassraft_run::Told;
-use glassraft_world::{EventId, EventKind, SystemKind};
+use glassraft_world::{EventId, EventKind, Milestone, SystemKind};
 
 use super::call::{Call, End, Kind, Reply};
 use super::waiting;
 use crate::analysis::Analysis;
-use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
+use crate::answer::{Aside, Claim, NodeReason, Part, Status};
+use crate::forecast::Goal;
 use crate::goals::entry;
 use crate::history::changes_faults;
 use crate::question::Moment;
-use crate::reason::{Reason, Unknown};
+use crate::reason::{Reason, RedisReason, Unknown};
 
 pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Analysis) {
     let claim = match &end.reply {
         Reply::Ok => Claim::GotOk,
         Reply::Value(value) => Claim::GotValue(value.clone()),
-        Reply::ComparisonFailed | Reply::Response => Claim::GotResponse,
+        Reply::PastValue(value, revision) => {
+            let found = Analysis::new(Status::Reached, Reason::PastRevision(*revision));
+            return (
+                Claim::GotValue(value.clone()),
+                found.caused_by(Some(end.event)),
+            );
+        }
+        Reply::Predecessor(key) if let Some(name) = queue_of(moment, key) => {
+            return (
+                Claim::Waits,
+                Analysis::new(Status::Obstructed, Reason::Queued(name)),
+            );
+        }
+        Reply::Predecessor(_) | Reply::ComparisonFailed | Reply::Response => Claim::GotResponse,
         Reply::Error(error) => {
-            let found = Analysis::new(Status::Impossible, Reason::Error(call.node, error.clone()));
+            let found = Analysis::new(Status::Failed, Reason::Error(error.clone()));
             return (Claim::GotError, found.caused_by(Some(end.event)));
         }
         Reply::Missing => return (Claim::GotNoAnswer, unanswered(moment, call, end)),
@@ -29,16 +45,54 @@ pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Anal
     )
 }
 
+/// The name of the lock that a key belongs to, if the key and a later one are still in its queue.
+fn queue_of(moment: Moment<'_>, key: &[u8]) -> Option<Bytes> {
+    let keys = &moment.frame.newest_catalog()?.keyspace;
+    let created = keys.get(key)?.kv.create_revision;
+    let name = lock_name(key)?;
+    let mut queue = keys
+        .values()
+        .filter(|it| lock_name(&it.kv.key) == Some(name));
+    queue
+        .any(|it| it.kv.create_revision > created)
+        .then(|| Bytes::copy_from_slice(name))
+}
+
+/// Finds that the server of Redis which executed a write has since taken all its data from another, and with it another value.
+fn resynchronisation(moment: Moment<'_>, call: &Call, end: &End) -> Option<Aside> {
+    let (key, value) = call.write()?;
+    let (.., reached) = moment.milestones().rfind(|(id, node, reached)| {
+        *id > end.event
+            && *node == call.node
+            && matches!(reached, Milestone::FullyResynchronised(_))
+    })?;
+    let lacks_value = |node| {
+        moment
+            .node(node)
+            .is_some_and(|own| own.held(key).as_deref() != Some(value))
+    };
+    match reached {
+        Milestone::FullyResynchronised(primary)
+            if lacks_value(primary) && lacks_value(call.node) =>
+        {
+            Some(Aside::Resynchronised(call.node, primary))
+        }
+        _ => None,
+    }
+}
+
 fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
     let reached = |reason| Analysis::new(Status::Reached, reason);
     let answered = [NodeReason::new(call.node, Part::Answered)];
     match (&call.kind, call.entry(moment)) {
         (Kind::Local, _) => reached(Reason::LocalRead(call.node))
-            .then(newer_value(moment, call))
+            .with_aside(newer_value(moment, call))
             .with_nodes(answered),
         (Kind::ConfirmedRead, _) => reached(Reason::ConfirmedRead),
         (Kind::Logged(_), _) if moment.system() == SystemKind::Redis => {
-            reached(Reason::Asynchronous).with_nodes(answered)
+            reached(Reason::Redis(RedisReason::Asynchronous))
+                .with_aside(resynchronisation(moment, call, end))
+                .with_nodes(answered)
         }
         (Kind::Logged(_), Some(own)) if own.is_committed(moment) => {
             let reason = match end.reply {
@@ -46,26 +100,28 @@ fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
                 _ => Reason::EntryApplied(own.index),
             };
             let found = entry::analyse(moment, own);
-            let outlook = if call.is_write() {
-                found.outlook.clone()
-            } else {
-                None
-            };
             Analysis {
                 reason,
-                outlook,
+                aside: found.aside.filter(|_| call.is_write()),
                 ..found
             }
+        }
+        // A disk may have been wiped since.
+        (Kind::Logged(_), Some(own))
+            if end.reply != Reply::ComparisonFailed
+                && moment.frame.committed_term(own.index) == Some(own.term) =>
+        {
+            reached(Reason::EntryApplied(own.index))
         }
         _ => Analysis::unknown(Unknown::NotRecorded),
     }
 }
 
 /// Finds that a read has returned a value which another node had already replaced.
-fn newer_value(moment: Moment<'_>, call: &Call) -> Option<Outlook> {
+fn newer_value(moment: Moment<'_>, call: &Call) -> Option<Aside> {
     let mut exchanges = moment.frame.exchanges().iter();
     match exchanges.rfind(|exchange| exchange.client == call.id)?.told {
-        Told::Value { newer: Some(_), .. } => Some(Outlook::Stale),
+        Told::Value { newer: Some(_), .. } => Some(Aside::Stale),
         _ => None,
     }
 }
@@ -76,30 +132,25 @@ fn unanswered(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
         matches!(&event.kind, EventKind::Acted { action, .. } if changes_faults(action))
     });
     let present = waiting::analyse(moment, call);
-    let found = if !has_changed && present.status <= Status::Impossible {
+    let found = if !has_changed && present.status <= Status::Failed {
         present
     } else {
         Analysis::new(
-            Status::Impossible,
+            Status::Failed,
             late_commit(moment, call, end).unwrap_or(Reason::GaveUp),
         )
     };
-    let write = call.entry(moment).map(|own| entry::analyse(moment, own));
-    let fate = match write.as_ref().map(|own| own.status) {
-        _ if !call.is_write() => None,
-        Some(Status::Reached) => Some(Outlook::WriteCommitted),
-        // A client of the paper's Raft may have a further attempt waiting at a paused node.
-        Some(Status::Impossible) if moment.system() != SystemKind::Raft => Some(Outlook::WriteLost),
-        Some(Status::Blocked | Status::Hindered | Status::UnderWay) => {
-            Some(Outlook::WriteUndecided)
-        }
-        _ => None,
-    };
+    let write = call.entry(moment).filter(|_| call.is_write());
+    let is_committed = write.is_some_and(|own| own.is_committed(moment));
+    let is_lost = write.is_some() && call.is_lost(moment);
+    let undecided = write.filter(|own| entry::analyse(moment, *own).is_open());
     Analysis {
-        status: Status::Impossible,
-        outlook: fate,
-        repairs: Vec::new(),
-        entries: write.map(|own| own.entries).unwrap_or_default(),
+        status: Status::Failed,
+        aside: is_committed
+            .then_some(Aside::WriteCommitted)
+            .or(is_lost.then_some(Aside::WriteLost)),
+        entries: write.map(|own| own.copies(moment)).unwrap_or_default(),
+        goal: undecided.map(Goal::Commit),
         cause: Some(EventId(end.event.0.saturating_sub(1))),
         ..found
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use glassraft_base::etcd_api::{Error, Request, Response};
+use glassraft_base::etcd_api::{Error, RangeRequest, RangeResponse, Request, Response, lock_name};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_raft::{command_in, is_local_read};
 use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
@@ -17,6 +17,7 @@ use crate::history::appended;
 use crate::question::Moment;
 
 /// A request to etcd, or the latest command of a client program.
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Call {
     pub(super) id: RequestId,
     start: EventId,
@@ -40,15 +41,21 @@ pub(super) enum Kind {
 }
 
 /// How a request has ended.
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct End {
     pub(super) event: EventId,
     pub(super) reply: Reply,
 }
 
-pub(super) enum Reply {
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Reply {
     Ok,
     /// The value of a key, or `None` if there is no such key.
     Value(Option<Bytes>),
+    /// The value that a key had at this earlier revision.
+    PastValue(Option<Bytes>, i64),
+    /// A client that wants a lock has found this key of the client before it in the queue.
+    Predecessor(Bytes),
     ComparisonFailed,
     /// Any other successful response.
     Response,
@@ -107,12 +114,36 @@ impl Call {
         self.start
     }
 
-    pub(super) fn is_write(&self) -> bool {
+    pub(crate) fn is_write(&self) -> bool {
         matches!(&self.kind, Kind::Logged(subject) if subject.written_key().is_some())
     }
 
     pub(crate) fn node(&self) -> NodeId {
         self.node
+    }
+
+    /// What the client is told in an event.
+    pub(crate) fn reply_in(&self, moment: Moment<'_>, event: &Event) -> Option<Reply> {
+        reply_in(
+            moment.system(),
+            self.id,
+            moment.trace.get(self.start)?,
+            event,
+        )
+    }
+
+    /// Whether the request's write can never be committed. A client of the paper's Raft may have a further attempt waiting at a node.
+    pub(crate) fn is_lost(&self, moment: Moment<'_>) -> bool {
+        moment.system() != SystemKind::Raft
+            && self.entry(moment).is_some_and(|own| own.is_lost(moment))
+    }
+
+    /// The key and the value that the request writes.
+    pub(super) fn write(&self) -> Option<(&[u8], &[u8])> {
+        match &self.kind {
+            Kind::Logged(subject) => subject.written_key().zip(subject.value()),
+            _ => None,
+        }
     }
 
     /// The events since the request began.
@@ -124,7 +155,7 @@ impl Call {
     }
 
     /// The entry of the request. If the client has tried several times, this is the one that is committed, or else the latest.
-    pub(super) fn entry(&self, moment: Moment<'_>) -> Option<EntryId> {
+    pub(crate) fn entry(&self, moment: Moment<'_>) -> Option<EntryId> {
         let Kind::Logged(subject) = &self.kind else {
             return None;
         };
@@ -260,10 +291,10 @@ fn reply_in(system: SystemKind, client: RequestId, start: &Event, event: &Event)
                 unknown,
                 ..
             },
-            _,
+            EventKind::Requested { request, .. },
         ) if *id == client => Some(match &**result {
-            Ok(Response::Range(range)) if range.kvs.len() <= 1 => {
-                Reply::Value(range.kvs.first().map(|pair| pair.value.clone()))
+            Ok(Response::Range(found)) if let Request::Range(asked) = &**request => {
+                reply_to_read(asked, found)
             }
             Ok(Response::Put(_)) => Reply::Ok,
             Ok(Response::Txn(txn)) if !txn.succeeded => Reply::ComparisonFailed,
@@ -302,6 +333,26 @@ fn reply_in(system: SystemKind, client: RequestId, start: &Event, event: &Event)
             })
         }
         _ => None,
+    }
+}
+
+/// Only a read of one key without any filter has a value as its result.
+fn reply_to_read(asked: &RangeRequest, found: &RangeResponse) -> Reply {
+    let plain = RangeRequest {
+        key: asked.key.clone(),
+        revision: asked.revision,
+        serializable: asked.serializable,
+        ..RangeRequest::default()
+    };
+    let first = found.kvs.first();
+    let value = first.map(|pair| pair.value.clone());
+    match first {
+        _ if *asked == plain && asked.revision > 0 => Reply::PastValue(value, asked.revision),
+        _ if *asked == plain => Reply::Value(value),
+        Some(pair) if asked.max_create_revision > 0 && lock_name(&pair.key).is_some() => {
+            Reply::Predecessor(pair.key.clone())
+        }
+        _ => Reply::Response,
     }
 }
 

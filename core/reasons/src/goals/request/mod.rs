@@ -6,22 +6,33 @@ mod confirmation;
 mod paper_raft;
 mod waiting;
 
-pub(crate) use call::Call;
 pub use call::is_timeout;
+pub(crate) use call::{Call, Reply};
 
 use glassraft_base::RequestId;
 
 use crate::analysis::Analysis;
 use crate::answer::Claim;
+use crate::forecast::Goal;
 use crate::question::{Moment, UnknownSubject};
+use crate::reason::Unknown;
 
 pub(super) fn answer(
     moment: Moment<'_>,
     id: RequestId,
 ) -> Result<(Claim, Analysis), UnknownSubject> {
-    let call = Call::find(moment, id).ok_or(UnknownSubject::Request(id))?;
+    let Some(call) = Call::find(moment, id) else {
+        let is_forgotten = !moment.sees_whole_run() && id.0 <= moment.frame.requests_started;
+        let found = (Claim::GotResponse, Analysis::unknown(Unknown::NotRecorded));
+        return is_forgotten
+            .then_some(found)
+            .ok_or(UnknownSubject::Request(id));
+    };
     Ok(match &call.end {
         Some(end) => answered::answer(moment, &call, end),
-        None => (Claim::Waits, waiting::analyse(moment, &call)),
+        None => (
+            Claim::Waits,
+            waiting::analyse(moment, &call).towards(Goal::Response(call.clone())),
+        ),
     })
 }

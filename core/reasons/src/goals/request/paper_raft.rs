@@ -9,7 +9,7 @@ use crate::answer::{NodeReason, Part, Status};
 use crate::goals::entry;
 use crate::goals::{commit, contact};
 use crate::leadership;
-use crate::obstacle::{Faults, Obstacle, absence};
+use crate::obstacle::{Obstacle, absence, round_trip};
 use crate::question::Moment;
 use crate::reason::Reason;
 
@@ -36,26 +36,23 @@ pub(super) fn analyse(moment: Moment<'_>, call: &Call, beside: &NodeFrame) -> An
         return confirmation(moment, leader, leader);
     }
     if let Some(leader) = working {
-        return Analysis::under_way(moment, Reason::Forwarding(leader.node))
-            .with_nodes([NodeReason::new(leader.node, Part::Leads)]);
+        return Analysis::open(
+            Reason::Forwarding(leader.node),
+            [NodeReason::new(leader.node, Part::Leads)],
+        );
     }
-    let mut found = commit::without_leader(moment);
-    // A leader without a quorum may still hear from enough voters, or repeat an earlier response.
-    if moment.leaders().next().is_some() {
-        found.status = found.status.max(Status::Hindered);
-    }
-    found
+    commit::without_leader(moment)
 }
 
 /// Finds that a link between the client's node and the leader is cut. No other fault of a link affects a client.
 fn cut_off(moment: Moment<'_>, beside: &NodeFrame, leader: &NodeFrame) -> Option<Analysis> {
-    let mut cuts = Faults::of(moment).round_trip(leader.node, beside.node);
+    let mut cuts = round_trip(moment, leader.node, beside.node);
     cuts.retain(|obstacle| matches!(obstacle, Obstacle::Cut { .. }));
     let reason = contact::apart(beside, leader, *cuts.first()?);
-    let found = Analysis::new(Status::Hindered, reason)
+    let found = Analysis::new(Status::Obstructed, reason)
         .with_nodes([NodeReason::unless(cuts, beside.node, Part::HasRequest)])
         .with_others([NodeReason::new(leader.node, Part::Leads)]);
-    Some(found.with_repairs(moment, |_| true))
+    Some(found)
 }
 
 /// Whether a running leader has a read-only query that it has yet to answer.

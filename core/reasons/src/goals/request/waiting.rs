@@ -8,12 +8,10 @@ use super::call::{Call, Kind};
 use super::confirmation::confirmation;
 use super::paper_raft;
 use crate::analysis::Analysis;
-use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::answer::{NodeReason, Part, Status};
 use crate::entry_id::EntryId;
 use crate::goals::contact;
 use crate::goals::entry;
-use crate::goals::vacancy;
-use crate::leadership;
 use crate::obstacle::{Obstacle, absence};
 use crate::question::Moment;
 use crate::reason::{Reason, Unknown};
@@ -24,54 +22,43 @@ pub(super) fn analyse(moment: Moment<'_>, call: &Call) -> Analysis {
     };
     let program = moment.frame.programs.get(&call.id);
     if program.is_some_and(|own| own.is_paused) {
-        return stopped_by(moment, node, Obstacle::PausedClient(call.id));
+        return stopped_by(node, Obstacle::PausedClient(call.id));
     }
     if moment.system() == SystemKind::Raft && call.kind != Kind::Local {
         return paper_raft::analyse(moment, call, node);
     }
-    let mut found = at_node(moment, call, node);
-    if matches!(found.status, Status::Blocked | Status::Impossible)
-        && may_turn_elsewhere(moment, call, &found)
-    {
-        found.status = Status::Hindered;
-    }
-    found
-}
-
-/// Whether the client might get its response from another node. No event tells whether it knows further ones.
-fn may_turn_elsewhere(moment: Moment<'_>, call: &Call, found: &Analysis) -> bool {
-    let is_spent = matches!(found.reason, Reason::Uncommitted(..) | Reason::ForwardLost);
-    let needs_leader =
-        !matches!(call.kind, Kind::Local | Kind::Other) && moment.system() != SystemKind::Redis;
-    let is_stuck_everywhere = needs_leader
-        && leadership::working(moment).is_none()
-        && vacancy::status_without_leader(moment) == Status::Blocked;
-    !is_spent && !is_stuck_everywhere
+    at_node(moment, call, node)
 }
 
 /// A request that an obstacle keeps from being handled at all.
-fn stopped_by(moment: Moment<'_>, node: &NodeFrame, obstacle: Obstacle) -> Analysis {
-    Analysis::new(Status::Blocked, Reason::Obstacle(obstacle))
-        .then(Outlook::ClientGivesUp)
-        .with_nodes([NodeReason::unless(
-            vec![obstacle],
-            node.node,
-            Part::HasRequest,
-        )])
-        .with_repairs(moment, |_| true)
+fn stopped_by(node: &NodeFrame, obstacle: Obstacle) -> Analysis {
+    let own = NodeReason::unless(vec![obstacle], node.node, Part::HasRequest);
+    Analysis::open(Reason::Obstacle(obstacle), [own])
 }
 
 /// A request that its node has to answer, once the leader has done its part.
 fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
     if let Some(absent) = absence(node) {
         return match call.kind {
-            Kind::Local | Kind::Other => stopped_by(moment, node, absent),
+            _ if moment.system() == SystemKind::Redis => stopped_by(node, absent),
+            Kind::Local | Kind::Other => stopped_by(node, absent),
             _ => contact::leader_of(moment, node)
-                .map_or_else(|found| *found, |_| stopped_by(moment, node, absent)),
+                .map_or_else(|found| *found, |_| stopped_by(node, absent)),
         };
+    }
+    if moment.system() == SystemKind::Redis {
+        return Analysis::unknown(Unknown::NotRecorded);
     }
     if let Some(own) = call.entry(moment) {
         return with_entry(moment, node, own);
+    }
+    if let Some(lost) = call
+        .lost_forward(moment)
+        .filter(|_| moment.system() == SystemKind::Etcd)
+    {
+        return Analysis::new(Status::Obstructed, Reason::ForwardLost)
+            .with_nodes([NodeReason::new(node.node, Part::HasRequest)])
+            .caused_by(Some(lost));
     }
     if let Some(reason) = unheard(moment, call, node) {
         let found = Analysis::new(Status::UnderWay, reason);
@@ -83,7 +70,7 @@ fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
         Err(_) if call.kind == Kind::ConfirmedRead && node.role() == Some(Role::Leader) => {
             return confirmation(moment, node, node);
         }
-        Err(found) => return found.unless_messages_arrive(moment, node),
+        Err(found) => return *found,
     };
     let slowed = |reason, part| contact::slowed(moment, leader.node, node, reason, part);
     match &call.kind {
@@ -124,10 +111,9 @@ fn with_entry(moment: Moment<'_>, node: &NodeFrame, own: EntryId) -> Analysis {
     let entries = found.entries.clone();
     let found = match found.status {
         Status::Reached if node.applied_index() >= own.index => {
-            Analysis::under_way(moment, Reason::ResponseUnderWay)
+            Analysis::open(Reason::ResponseUnderWay, [])
         }
         Status::Reached => contact::unapplied(moment, node, own.index),
-        Status::Impossible => found.of_dependent(own.index).then(Outlook::ClientGivesUp),
         _ => found.of_dependent(own.index),
     };
     Analysis { entries, ..found }
@@ -139,19 +125,12 @@ fn forwarding(moment: Moment<'_>, call: &Call, node: &NodeFrame, leader: &NodeFr
     let mut flights = moment.frame.in_flight.iter();
     let flight = flights.find(|it| is_proposal(&it.packet) && it.sent >= call.start());
     match flight.and_then(|it| moment.node(it.packet.to)) {
-        Some(receiver) if let Some(paused @ Obstacle::Paused(_)) = absence(receiver) => Analysis {
-            status: Status::Hindered,
-            ..stopped_by(moment, receiver, paused)
-        },
+        Some(receiver) if let Some(paused @ Obstacle::Paused(_)) = absence(receiver) => {
+            stopped_by(receiver, paused)
+        }
         Some(receiver) => {
             let reason = Reason::Forwarding(receiver.node);
             contact::slowed(moment, receiver.node, node, reason, Part::HasRequest)
-        }
-        None if let Some(lost) = call.lost_forward(moment) => {
-            Analysis::new(Status::Impossible, Reason::ForwardLost)
-                .then(Outlook::ClientGivesUp)
-                .with_nodes([NodeReason::new(node.node, Part::HasRequest)])
-                .caused_by(Some(lost))
         }
         None if node.leader != Some(leader.node) => {
             let reason = Reason::LeaderUnknown(node.node);
@@ -160,12 +139,7 @@ fn forwarding(moment: Moment<'_>, call: &Call, node: &NodeFrame, leader: &NodeFr
         // A node takes up new proposals only between two writes to its disk, and a leader drops some.
         None => {
             let reason = Reason::NotAppended(leader.node);
-            let found = contact::slowed(moment, leader.node, leader, reason, Part::Leads);
-            if found.repairs.is_empty() {
-                found.then(None)
-            } else {
-                found
-            }
+            contact::slowed(moment, leader.node, leader, reason, Part::Leads)
         }
     }
 }

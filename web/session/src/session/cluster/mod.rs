@@ -25,6 +25,7 @@ pub(crate) mod undo_stack;
 mod undo_tests;
 mod what_happens_if;
 mod why;
+mod why_forecast;
 pub(crate) mod why_state;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod why_tests;

@@ -3,12 +3,16 @@
 use glassraft_reasons::Moment;
 use glassraft_world::SystemKind;
 
+use crate::browser;
 use crate::model::{CommandError, Screen};
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::texts;
 
 use super::why_state::{AskedMoment, MomentId, WhyCommand};
+
+/// How long a forecast is searched for in one frame, in ms.
+const FORECAST_BUDGET_MS: f64 = 10.0;
 
 impl Session {
     /// The shown moment, for computing its reasons.
@@ -65,11 +69,21 @@ impl View {
         let asked = AskedMoment {
             id: self.moment_id(session),
             moment: session.moment(),
-            may_act: !session.only_watches(session.branch()),
+            run: (!session.follows()).then(|| session.run()),
+            is_newest: session.playback.is_live(),
         };
         self.why
             .execute(command, asked, &mut self.playing)
             .map_err(|unknown| CommandError::Line(texts::told(&unknown.wording())))
+    }
+
+    /// Searches for the forecast of the open answer for a part of one frame. Nothing moves meanwhile, so that part can be large.
+    pub(crate) fn continue_forecast(&mut self) {
+        if self.why.awaits_forecast() {
+            let deadline_ms = browser::now_ms() + FORECAST_BUDGET_MS;
+            self.why
+                .continue_forecast(|| browser::now_ms() >= deadline_ms);
+        }
     }
 
     /// Closes an answer that may no longer be true, or that may no longer be shown.

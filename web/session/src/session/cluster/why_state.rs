@@ -3,12 +3,16 @@
 //! Both are about a single moment. A playing run therefore waits while one of them is open, and they close as soon as another moment
 //! is shown.
 
+use std::cell::RefCell;
 use std::rc::Rc;
+use std::task::Poll;
 
 use glassraft_base::NodeId;
 use glassraft_reasons::{Answer, Moment, Question, UnknownSubject, latest_request, questions, why};
-use glassraft_run::BranchId;
+use glassraft_run::{BranchId, Run};
 use glassraft_share::Position;
+
+use super::why_forecast::ForecastSearch;
 
 /// A command about the reasons for the shown moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,14 +42,18 @@ pub(crate) struct MomentId {
 pub(crate) struct AskedMoment<'a> {
     pub(crate) id: MomentId,
     pub(crate) moment: Moment<'a>,
-    /// Whether the user may act on the cluster, and so is offered repairs.
-    pub(crate) may_act: bool,
+    /// The run that a forecast copies; `None` for a live cluster, whose clients a copy would lack.
+    pub(crate) run: Option<&'a Run>,
+    /// Whether the moment is the newest one of the run.
+    pub(crate) is_newest: bool,
 }
 
 /// The open answer and the open list of questions.
 #[derive(Clone, Default)]
 pub struct WhyState {
     answer: Option<Rc<Answer>>,
+    /// The search for the answer's forecast, until it has ended. All copies of a view share it.
+    search: Option<Rc<RefCell<ForecastSearch>>>,
     /// The node whose client has sent the request that the answer is about.
     client: Option<NodeId>,
     list: Option<Rc<[Answer]>>,
@@ -59,6 +67,23 @@ impl WhyState {
     /// The answer that takes the place of the caption.
     pub fn answer(&self) -> Option<&Rc<Answer>> {
         self.answer.as_ref()
+    }
+
+    /// Whether a forecast may still be added to the answer.
+    pub fn awaits_forecast(&self) -> bool {
+        self.search.is_some()
+    }
+
+    /// Searches for the answer's forecast until `over_budget` returns `true`, and adds it once it is found.
+    pub(crate) fn continue_forecast(&mut self, over_budget: impl Fn() -> bool) {
+        let (Some(answer), Some(search)) = (&mut self.answer, &self.search) else {
+            return;
+        };
+        let progress = search.borrow_mut().advance(answer, &over_budget);
+        if let Poll::Ready(forecast) = progress {
+            Rc::make_mut(answer).forecast = forecast;
+            self.search = None;
+        }
     }
 
     /// The node of the client whose latest request the open answer is about.
@@ -89,6 +114,7 @@ impl WhyState {
             WhyCommand::CloseList => self.list = None,
             WhyCommand::Close => {
                 self.answer = None;
+                self.search = None;
                 self.list = None;
             }
         }
@@ -123,10 +149,11 @@ impl WhyState {
         question: &Question,
         asked: AskedMoment<'_>,
     ) -> Result<(), UnknownSubject> {
-        let mut answer = why(asked.moment, question)?;
-        if !asked.may_act {
-            answer.repairs.clear();
-        }
+        let answer = why(asked.moment, question)?;
+        let search = asked
+            .run
+            .and_then(|run| ForecastSearch::new(&answer, run, asked.id.position, asked.is_newest));
+        self.search = search.map(|own| Rc::new(RefCell::new(own)));
         let mut nodes = asked.moment.frame.nodes.iter().map(|node| node.node);
         self.client = match question {
             Question::Request(id) => {

@@ -1,7 +1,7 @@
 //! How an answer and the list of questions interrupt a run, and when they close.
 
 use glassraft_base::NodeId;
-use glassraft_reasons::Question;
+use glassraft_reasons::{Forecast, Question};
 use glassraft_share::RunStart;
 
 use crate::session::state::Session;
@@ -33,7 +33,8 @@ fn shown(session: &Session) -> AskedMoment<'_> {
             position: session.playback.shown(),
         },
         moment: session.moment(),
-        may_act: true,
+        run: Some(session.run()),
+        is_newest: true,
     }
 }
 
@@ -77,18 +78,36 @@ fn a_question_about_nothing_leaves_the_run_playing() {
     assert!(is_playing && why.answer().is_none());
 }
 
-#[test]
-fn only_a_user_who_may_act_is_offered_repairs() {
-    let session = without_majority();
-    for may_act in [false, true] {
-        let mut why = WhyState::default();
-        let asked = AskedMoment {
-            may_act,
-            ..shown(&session)
-        };
-        why.execute(ASK, asked, &mut false).unwrap();
-        assert_eq!(!why.answer().unwrap().repairs.is_empty(), may_act);
+fn forecast_at(asked: AskedMoment<'_>) -> Option<Forecast> {
+    let mut why = WhyState::default();
+    why.execute(ASK, asked, &mut false).unwrap();
+    assert!(why.answer().unwrap().forecast.is_none());
+    while why.awaits_forecast() {
+        why.continue_forecast(|| true);
     }
+    why.answer().unwrap().forecast.clone()
+}
+
+#[test]
+fn a_replay_gives_the_same_forecast_as_the_run_itself_and_a_live_cluster_has_none() {
+    let session = without_majority();
+    let newest = shown(&session);
+    let forecast = forecast_at(newest).unwrap();
+    assert_eq!(forecast.repairs.len(), 1);
+    assert_eq!(
+        forecast_at(AskedMoment {
+            is_newest: false,
+            ..newest
+        }),
+        Some(forecast)
+    );
+    assert_eq!(
+        forecast_at(AskedMoment {
+            run: None,
+            ..newest
+        }),
+        None
+    );
 }
 
 #[test]
@@ -97,8 +116,7 @@ fn an_action_outdates_an_answer_even_if_no_time_passes() {
     let mut why = WhyState::default();
     why.execute(ASK, shown(&session), &mut false).unwrap();
     assert!(!why.is_outdated_at(shown(&session).id));
-    session
-        .act(why.answer().unwrap().repairs[0].actions.clone())
-        .unwrap();
+    let repairs = forecast_at(shown(&session)).unwrap().actions();
+    session.act(repairs).unwrap();
     assert!(why.is_outdated_at(shown(&session).id));
 }

@@ -255,6 +255,7 @@ fn begin_stepping(view: &mut View) {
 
 fn ask_why(session: &mut Session, asked: WhyCommand, view: &mut View) -> Result<(), CommandError> {
     view.ask_why(asked, session)?;
+    view.continue_forecast();
     if view.why.answer().is_some() || view.why.list().is_some() {
         // A `run` in the console would move on from the moment that the question is about.
         session.playback.wait_mut().hold_commands(true);

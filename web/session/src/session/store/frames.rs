@@ -30,6 +30,7 @@ impl Store {
         let session = self.0.session.borrow();
         let needs_frames = session.needs_time()
             || session.follows()
+            || view.why.awaits_forecast()
             || session.playback.needs_to_look_ahead(&session.branches);
         // The run waits behind whatever covers it, unless it is that of a process.
         let waits = view.is_covered() && session.remote.is_none();
@@ -67,6 +68,7 @@ impl Store {
             let result = session.advance(passed_ms, speed, now + BUDGET_MS);
             (needs_time, result)
         };
+        view.continue_forecast();
         if let Err(error) = result {
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
@@ -85,6 +87,7 @@ impl Store {
         let view = self.view();
         let session = self.0.session.borrow();
         let has_work = view.busy
+            || view.why.awaits_forecast()
             || view.speed == Speed::Max
             || session.needs_time()
             || session

@@ -125,6 +125,7 @@ impl Store {
         self.adjust(|view| {
             let asked = self.query(|session| view.ask_why(command, session));
             asked.expect("the subject is known");
+            view.why.continue_forecast(|| false);
         });
         self.show(|_| Ok(()));
     }

@@ -21,7 +21,7 @@ use super::placement::place;
 
 /// What a card avoids covering, because the user is likely to need it next.
 const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, \
-    .client-form, .question, .scene-buttons, .start-here, .node-reason, .repair, .reason-list";
+    .client-form, .question, .scene-buttons, .start-here, .node-reason, .reason-list";
 
 /// How the user has asked for an explanation.
 #[derive(Clone, Copy, PartialEq)]

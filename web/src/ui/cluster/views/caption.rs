@@ -5,7 +5,7 @@ use glassraft_explanation::story::Rank;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::browser::{is_desk, set_style, shrink_to_fit, use_size};
+use crate::browser::{is_desk, set_style, shrink_further, shrink_to_fit, use_size};
 use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
@@ -31,6 +31,8 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let events = use_view(|view| view.throttled.frame.events);
     let announcement = use_view(announcement);
     let has_answer = use_answer().is_some();
+    let awaits_forecast = use_view(|view| view.why.awaits_forecast());
+    let has_awaited = use_mut_ref(|| false);
     let leader = use_view(|view| {
         if view.seen_by().is_some() {
             return None;
@@ -71,10 +73,21 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         .or(readable);
     let has_terms = view.explains_terms();
     use_effect_with(
-        (sentence.clone(), heading.clone(), size, props.switch_width),
-        move |(.., switch)| {
+        (
+            sentence.clone(),
+            heading.clone(),
+            size,
+            props.switch_width,
+            awaits_forecast,
+        ),
+        move |(.., switch, _)| {
             set_style(&around, "--switch", &format!("{switch:.0}px"));
-            shrink_to_fit(&fitted);
+            // A late forecast takes the room that was kept for it, so the letters of the reason keep their size.
+            if has_awaited.replace(awaits_forecast) && has_answer {
+                shrink_further(&fitted);
+            } else {
+                shrink_to_fit(&fitted);
+            }
         },
     );
     let onclick = if has_answer {
@@ -89,6 +102,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             }
             <p ref={line} class="sentence" data-testid="sentence" {onclick}>
                 <>{ for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }</>
+                if awaits_forecast { <span class="forecast-room" data-testid="forecast-room" /> }
                 if has_answer { <AnswerButtons /> }
             </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>

@@ -18,19 +18,23 @@ pub(crate) fn use_answer() -> Option<Rc<Answer>> {
     use_view(|view| view.why.answer().cloned())
 }
 
-/// Whether an answer has a reason or a repair for a node, which then takes the place of the node's meter and label.
+/// Whether an answer has a reason for a node, which then takes the place of the node's meter and label.
 pub(crate) fn has_reason(answer: &Answer, node: NodeId) -> bool {
     answer.nodes.iter().any(|reason| reason.node == node)
-        || answer.repairs.iter().any(|repair| repair.node == node)
 }
 
-/// The link to the moment of an answer's cause, and the button that closes the answer.
+/// The button that makes the repairs of a forecast, the link to the moment of an answer's cause, and the button that closes the answer.
 #[component]
 pub(crate) fn AnswerButtons() -> Html {
     let store = use_store();
     let cause = use_view(|view| view.why.answer()?.cause);
+    let forecast = use_view(|view| view.why.answer()?.forecast.clone());
+    let repair = forecast.and_then(|own| Some((own.label()?, own.actions())));
     html! {
         <span class="answer-buttons">
+            if let Some((label, actions)) = repair {
+                <Button test_id="repair" label={texts::told(&label)} onclick={store.on_click(SessionCommand::Act(actions))} />
+            }
             if let Some(event) = cause {
                 <Button test_id="to-cause" label={texts::why::to_cause()} onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))} />
             }

@@ -47,7 +47,7 @@ pub(crate) fn WhyButton() -> Html {
 pub(crate) fn WhyList() -> Html {
     let listed = use_view(|view| view.why.list().cloned()).unwrap_or_default();
     let buttons = listed.iter().zip(1_u8..).map(|(answer, number)| {
-        let is_stuck = matches!(answer.status, Status::Blocked | Status::Hindered);
+        let is_stuck = answer.status == Status::Obstructed;
         html! {
             <button type="button" class={is_stuck.then_some("stuck")} data-testid={format!("why-{number}")}
                 data-key-of={number.to_string()} autofocus={number == 1}>

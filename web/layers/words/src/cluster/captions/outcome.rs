@@ -7,6 +7,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome, RedisFate};
 use glassraft_raft::decode_configuration;
+use glassraft_reasons::quorum::NoQuorum;
 use glassraft_world::SystemKind;
 
 use crate::cluster::captions::narrated::sentence;
@@ -108,9 +109,8 @@ fn importance(found: &Finding, outcome: &Outcome) -> Importance {
         _ if outcome.findings.iter().any(|other| implies(other, found)) => Importance::Detail,
         F::Writes { fate, .. } if fate.is_lost() => Importance::Loss,
         F::Acknowledged(_, RedisFate::Lost) => Importance::Loss,
-        F::TooFew(_)
+        F::NoQuorum(_)
         | F::NoPrimary
-        | F::Divided
         | F::Unstable { .. }
         | F::Unsettled(_)
         | F::TooFewDisks(..)
@@ -279,14 +279,14 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         Finding::Unreached(leader, far) => {
             phrase!(outcomes::Unreached, voice, leader, nodes = names(far))
         }
-        Finding::TooFew(up) => phrase!(
+        Finding::NoQuorum(NoQuorum::TooFew(up)) => phrase!(
             outcomes::TooFew,
             voice,
             count = up.count,
             of = up.of,
             missing = up.majority() - up.count
         ),
-        Finding::Divided => outcomes::divided(voice).into(),
+        Finding::NoQuorum(NoQuorum::Divided) => outcomes::divided(voice).into(),
         Finding::Unstable {
             terms,
             span_us,

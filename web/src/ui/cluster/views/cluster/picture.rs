@@ -156,7 +156,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             if has_catalogs && has_controls { <Controls content={Rc::clone(&content)} {browsing} /> }
             if has_catalogs { { spoken_table(&content) } }
             <div>
-                if detail.is_some_and(|own| !own.has_repairs()) { <ReasonList only_repairs={detail != Some(Detail::OnlySigns)} /> }
+                if detail == Some(Detail::OnlySigns) { <ReasonList /> }
             </div>
         </>
     }

@@ -3,16 +3,11 @@
 use glassraft_reasons::Answer;
 
 use crate::ui::cluster::views::geometry::Area;
-use crate::ui::cluster::views::text_width::{bold_em, halves};
+use crate::ui::cluster::views::text_width::halves;
 use crate::ui::cluster::views::wrapped_text::{LEADING, widest, wrap};
 use crate::{texts, words};
 
 use super::layout::Layout;
-
-/// The height of a repair's button, the space above it, and the space on both sides of its text together.
-pub(super) const BUTTON_EM: f64 = 1.5;
-const ABOVE_BUTTON_EM: f64 = 0.1;
-pub(super) const BUTTON_PADDING_EM: f64 = 0.5;
 
 /// The part of its width to which a line may be condensed.
 const MIN_CONDENSED_SHARE: f64 = 0.72;
@@ -25,26 +20,13 @@ const MAX_SIGN_EM: f64 = 1.7;
 
 const FONT_STEP_PX: f64 = 0.5;
 
-/// What the columns show of an answer. A list beside the picture has the reasons and the repairs that they leave out.
+/// What the columns show of an answer. A list beside the picture has the reasons for which they have only signs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Detail {
     Everything,
-    WithoutNotes,
-    /// The reasons and their notes, but no repairs.
-    WithoutRepairs,
     OnlyLabels,
     /// Only a tick or a cross for each reason.
     OnlySigns,
-}
-
-impl Detail {
-    pub(super) fn has_notes(self) -> bool {
-        matches!(self, Self::Everything | Self::WithoutRepairs)
-    }
-
-    pub(super) fn has_repairs(self) -> bool {
-        matches!(self, Self::Everything | Self::WithoutNotes)
-    }
 }
 
 /// The detail and the font size that all columns share.
@@ -61,7 +43,6 @@ pub(super) struct Fit {
 pub(super) struct Lines {
     pub(super) label: Vec<String>,
     pub(super) note: Vec<String>,
-    pub(super) repair: Option<String>,
 }
 
 impl Fit {
@@ -71,31 +52,23 @@ impl Fit {
         let smaller = |font: &f64| {
             (*font > measures.least).then(|| (font - FONT_STEP_PX).max(measures.least))
         };
-        let details = [
-            Detail::Everything,
-            Detail::WithoutNotes,
-            Detail::WithoutRepairs,
-            Detail::OnlyLabels,
-        ];
-        // A button in the column of a phone would be too small for a finger.
-        let usable = details
+        let mut choices = [Detail::Everything, Detail::OnlyLabels]
             .into_iter()
-            .filter(|detail| !layout.is_narrow() || !detail.has_repairs());
-        let mut choices = usable.flat_map(|detail| {
-            let fonts = std::iter::successors(Some(measures.log), smaller);
-            let tight = Self {
-                detail,
-                font: measures.least,
-                is_tight: true,
-            };
-            fonts
-                .map(move |font| Self {
+            .flat_map(|detail| {
+                let fonts = std::iter::successors(Some(measures.log), smaller);
+                let tight = Self {
                     detail,
-                    font,
-                    is_tight: false,
-                })
-                .chain([tight])
-        });
+                    font: measures.least,
+                    is_tight: true,
+                };
+                fonts
+                    .map(move |font| Self {
+                        detail,
+                        font,
+                        is_tight: false,
+                    })
+                    .chain([tight])
+            });
         let fits_everywhere = |fit: &Self| {
             (0..layout.columns.len()).all(|node| {
                 let room = layout.meter_area(node);
@@ -110,15 +83,11 @@ impl Fit {
         })
     }
 
-    /// The texts below the node with this index. A repair takes the place of a note.
+    /// The texts below the node with this index.
     pub(super) fn lines(self, answer: &Answer, node: usize, room: Area) -> Lines {
         let share = if self.is_tight { TIGHT_SHARE } else { 1.0 };
         let width_em = room.width / self.font / share;
         let mut lines = Lines::default();
-        if self.detail.has_repairs() {
-            let repair = answer.repairs.iter().find(|own| own.node.index() == node);
-            lines.repair = repair.map(|own| texts::told(&own.label()));
-        }
         let Some(reason) = answer.nodes.iter().find(|own| own.node.index() == node) else {
             return lines;
         };
@@ -127,8 +96,7 @@ impl Fit {
             _ => balanced(&words::why::label(reason), width_em),
         };
         if let Some(note) = reason.note()
-            && self.detail.has_notes()
-            && lines.repair.is_none()
+            && self.detail == Detail::Everything
         {
             lines.note = balanced(&texts::told(&note), width_em);
         }
@@ -136,12 +104,8 @@ impl Fit {
     }
 
     fn has_room(self, lines: &Lines, room: Area) -> bool {
-        let mut height_em = (lines.label.len() + lines.note.len()) as f64 * LEADING;
-        let mut width_em = widest(&lines.label).max(widest(&lines.note)) * MIN_CONDENSED_SHARE;
-        if let Some(repair) = &lines.repair {
-            height_em += ABOVE_BUTTON_EM + BUTTON_EM;
-            width_em = width_em.max(bold_em(repair) * MIN_CONDENSED_SHARE + BUTTON_PADDING_EM);
-        }
+        let height_em = (lines.label.len() + lines.note.len()) as f64 * LEADING;
+        let width_em = widest(&lines.label).max(widest(&lines.note)) * MIN_CONDENSED_SHARE;
         height_em == 0.0
             || height_em * self.font <= room.height && width_em * self.font <= room.width
     }

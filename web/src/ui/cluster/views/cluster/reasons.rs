@@ -1,4 +1,4 @@
-//! The reason of each node in an answer, and the button of its repair. They stand where its meter and its status label usually do.
+//! The reason of each node in an answer, which stands where its meter and its status label usually do.
 
 use std::rc::Rc;
 
@@ -7,19 +7,14 @@ use glassraft_component::component;
 use glassraft_reasons::{Answer, Question};
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, Store, WhyCommand, use_store};
+use crate::session::{Store, WhyCommand, use_store};
 use crate::ui::cluster::views::geometry::Area;
-use crate::ui::cluster::views::message_button::on_activation;
-use crate::ui::cluster::views::text_width::bold_em;
-use crate::ui::cluster::views::wrapped_text::{LEADING, line, plain_line};
+use crate::ui::cluster::views::wrapped_text::{LEADING, line};
 use crate::ui::cluster::why::mark_class;
 use crate::ui::shared::widgets::px;
 
 use super::layout::Layout;
-use super::reason_fitting::{BUTTON_EM, BUTTON_PADDING_EM, Fit, Lines};
-
-/// The space that a button has around its text where the column is wide enough.
-const ROOMY_PADDING_EM: f64 = 1.2;
+use super::reason_fitting::{Fit, Lines};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ReasonsProps {
@@ -40,12 +35,7 @@ pub(super) fn Reasons(props: &ReasonsProps) -> Html {
     let columns = nodes.filter_map(|node| {
         let room = layout.meter_area(node.index())?;
         let lines = fit.lines(answer, node.index(), room);
-        let offered = answer.repairs.iter().find(|repair| repair.node == node);
-        let button = offered.zip(lines.repair.as_ref()).map(|(repair, text)| {
-            let actions = repair.actions.clone();
-            repair_button(node, text, room, fit.font, store.on(move |()| SessionCommand::Act(actions.clone())))
-        });
-        Some(html! { <g key={node.number()}>{ reason(&store, answer, node, &lines, room, fit.font) }{ button }</g> })
+        Some(html! { <g key={node.number()}>{ reason(&store, answer, node, &lines, room, fit.font) }</g> })
     });
     html! { <g class="reasons">{ for columns }</g> }
 }
@@ -85,19 +75,4 @@ fn reason(
             <>{ for texts }</>
         </g>
     })
-}
-
-/// Draws the button of a repair at the bottom of the room, so that those of all nodes stand in one row.
-fn repair_button(node: NodeId, text: &str, room: Area, font: f64, repair: Callback<()>) -> Html {
-    let width = ((bold_em(text) + ROOMY_PADDING_EM) * font).min(room.width);
-    let height = BUTTON_EM * font;
-    let x = room.middle().x;
-    let top = room.bottom() - height - 1.0;
-    html! {
-        <g class="repair" role="button" tabindex="0" data-testid={format!("repair-{}", node.number())}
-            onclick={repair.reform(|_: MouseEvent| ())} onkeydown={on_activation(repair)}>
-            <rect x={px(x - width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx="7" />
-            { plain_line("repair-label", text, (x, top + height / 2.0), font, width - BUTTON_PADDING_EM * font) }
-        </g>
-    }
 }

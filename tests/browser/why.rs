@@ -21,6 +21,13 @@ const IS_ANSWER_IN_SIGHT: &str = "(() => {
         && bottom <= document.querySelector('.headline').getBoundingClientRect().bottom + 1;
 })()";
 
+/// Crashes n4 as well, so that entry 3 of [`STUCK`] can no longer be committed without a repair.
+fn lose_majority(page: &Page) -> Result<()> {
+    page.wait_until_crashed(3, true)?;
+    page.click("node-4")?;
+    page.wait_until_crashed(4, true)
+}
+
 fn wait_for_answer(page: &Page, part: &str) -> Result<()> {
     page.wait_for_text("sentence", part)?;
     ensure!(page.count("close-answer")? == 1, "“{part}” is no answer");
@@ -46,11 +53,12 @@ fn tap(page: &Page, selector: &str) -> Result<()> {
 #[test]
 fn a_click_on_an_entry_gives_each_reason_and_a_repair_that_can_be_undone() -> Result<()> {
     with_page("why-entry", STUCK, |page| {
-        page.wait_until_crashed(3, true)?;
+        lose_majority(page)?;
         let places = "JSON.stringify([...document.querySelectorAll('.node, .chip .box, .wire')].map(it => it.getBBox().y + it.getCTM().f))";
         let before = page.session().eval(places)?;
         page.session().click(ENTRY)?;
         wait_for_answer(page, "Entry 3 is not committed")?;
+        wait_for_answer(page, "If you restarted n3 now, entry 3 would be committed.")?;
         page.wait_for_text("reason-3", "is down")?;
         ensure!(
             page.session().eval(places)? == before,
@@ -71,6 +79,41 @@ fn a_click_on_an_entry_gives_each_reason_and_a_repair_that_can_be_undone() -> Re
         wait_for_answer(page, "client")?;
         page.click("close-answer")?;
         wait_for_no_answer(page)
+    })
+}
+
+#[test]
+fn a_late_forecast_leaves_the_reason_in_its_place() -> Result<()> {
+    with_page("why-late", "#nodes=9&seed=7", |page| {
+        let leader = page.leader_after(0)?;
+        let follower = leader.id % 9 + 1;
+        page.click(&format!("node-{follower}"))?;
+        page.wait_until_crashed(follower, true)?;
+        ensure!(page.command(leader.id, "etcdctl put x 1")?.exit == 0);
+        page.close_drawer()?;
+        page.click("why")?;
+        page.click("why-1")?;
+        let places = "(() => {
+            const sentence = document.querySelector('.sentence'), range = new Range(), texts = document.createTreeWalker(sentence, 4);
+            while (texts.nextNode() && !texts.currentNode.data.includes('is down'));
+            range.setStart(sentence, 0);
+            range.setEnd(texts.currentNode, texts.currentNode.data.indexOf('is down'));
+            return JSON.stringify(range.getBoundingClientRect());
+        })()";
+        ensure!(
+            page.count("forecast-room")? == 1,
+            "the forecast is not late"
+        );
+        let before = page.session().eval(places)?;
+        wait_for_answer(
+            page,
+            &format!("If you restarted n{follower} now, n{follower} would catch up."),
+        )?;
+        ensure!(
+            page.session().eval(places)? == before,
+            "the reason has moved"
+        );
+        Ok(())
     })
 }
 
@@ -97,7 +140,7 @@ fn a_playing_run_waits_for_an_answer_and_plays_on_after_it() -> Result<()> {
 #[test]
 fn the_keyboard_reaches_each_question_and_each_repair() -> Result<()> {
     with_page("why-keys", STUCK, |page| {
-        page.wait_until_crashed(3, true)?;
+        lose_majority(page)?;
         press(page, "y")?;
         wait_for_focus(page, "why-1")?;
         page.check_accessibility()?;
@@ -120,6 +163,7 @@ fn the_keyboard_reaches_each_question_and_each_repair() -> Result<()> {
 #[test]
 fn a_finger_asks_and_repairs_on_a_phone() -> Result<()> {
     with_page("why-touch", STUCK, |page| {
+        lose_majority(page)?;
         resize(page, PHONE)?;
         tap(page, ENTRY)?;
         wait_for_answer(page, "Entry 3 is not committed")?;

@@ -14,7 +14,7 @@ use scraper::Html;
 use crate::session::Store;
 use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
 use crate::ui::current_caption;
-use crate::words::rules::Group;
+use crate::words::rules::{Group, RuleWords as _};
 
 use super::marks::{self, element::texts};
 

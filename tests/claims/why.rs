@@ -36,7 +36,7 @@ fn without_blanks(text: &str) -> String {
 
 #[test]
 fn a_stuck_entry_is_outlined_with_its_repair_and_the_wire_in_its_way() {
-    let store = in_cluster_of(5, SystemKind::Etcd, STUCK);
+    let store = in_cluster_of(5, SystemKind::Etcd, &format!("{STUCK}; cut n4 > n2"));
     assert!(is_answered(&store, ENTRY));
     for screen in &SCREENS[..2] {
         let html = Html::parse_fragment(&static_html::html(&store, *screen));

@@ -25,6 +25,7 @@
 //!
 //! Captions, steps and outcomes share the definitions: [`quorum`] says who reaches whom, [`working_in`] which leader works, [`split_vote()`]
 //! when the votes are split, [`refusal()`] why a vote is refused, and [`commit_need()`] what a commit waits for.
+//! [`rules`] explains a single step of a node.
 
 mod analysis;
 mod answer;
@@ -43,6 +44,7 @@ pub mod quorum;
 mod reason;
 pub mod redis;
 mod refusal;
+pub mod rules;
 mod split_vote;
 mod tally;
 mod text;

@@ -3,7 +3,7 @@
 //!
 //! The Logs view and the panel with the rules need facts that no event reports, such as nextIndex and the hint in a rejection. A
 //! `RaftStep` (`core/run/src/run/raft_step.rs`) gathers what one node did in response to one input, and
-//! `web/layers/words/src/cluster/rules/` derives the deciding rule from it.
+//! `core/reasons/src/rules/` derives the deciding rule from it.
 
 use std::rc::Rc;
 

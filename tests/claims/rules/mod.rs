@@ -1,7 +1,7 @@
 //! The rule that is shown for a step of Raft explains what the node really did.
 //!
 //! The judge reads an explanation as a user does, as rules and messages, and holds it to the events and frames of the run.
-//! It shares no code with `words::rules`.
+//! It shares no code with `glassraft_reasons::rules`.
 //!
 //! # Modules
 //! - `facts`: what a node got, had and did in a step;

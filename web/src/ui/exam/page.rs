@@ -16,7 +16,7 @@ use crate::ui::exam::log_table::TableTile;
 use crate::ui::exam::timing::FIRST_TIMING;
 use crate::ui::shared::widgets::{Button, Hub, Tile, Weight};
 use crate::words::rule_changes::{label, rule_of};
-use crate::words::rules::Rule;
+use crate::words::rules::{Rule, RuleWords as _};
 
 #[component]
 pub(crate) fn ExamPage() -> Html {

@@ -11,7 +11,7 @@ use crate::session::{ChangeCommand, Store, View, use_store, use_view};
 use crate::texts::{raft_rules, rule_changes};
 use crate::ui::shared::widgets::Button;
 use crate::words::rule_changes::{client_rule, label, projects, rule_of};
-use crate::words::rules::{Group, Rule};
+use crate::words::rules::{Group, GroupWords as _, Rule, RuleWords as _};
 
 thread_local! {
     /// The state of the filter, which stays while the user goes from the list to a change and back.

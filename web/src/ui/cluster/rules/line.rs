@@ -10,7 +10,7 @@ use crate::browser::set_style;
 use crate::session::{View, use_store, use_view};
 use crate::texts::{raft_rules, width};
 use crate::ui::shared::widgets::PtrEq;
-use crate::words::rules::{Check, Note, Rule};
+use crate::words::rules::{Check, Note, Rule, RuleWords as _};
 
 use super::explained_step::{is_question_open, present_step, reasoning};
 

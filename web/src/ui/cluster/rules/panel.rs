@@ -7,7 +7,9 @@ use yew::prelude::*;
 use crate::session::{Insight, View, use_store, use_view};
 use crate::texts::{paper, raft_rules, story_lines};
 use crate::ui::shared::widgets::{PtrEq, phrase_html};
-use crate::words::rules::{Check, Group, Note, Reasoning, Rule, on_disk, uncommitted};
+use crate::words::rules::{
+    Check, Group, GroupWords as _, Note, Reasoning, Rule, RuleWords as _, on_disk, uncommitted,
+};
 
 use super::catalogue::{Catalogue, InForce};
 use super::explained_step::{Explained, is_question_open, reasoning};

@@ -46,44 +46,11 @@ pub(super) fn paragraph(lines: &[String], (x, top): (f64, f64), font: f64) -> Ht
 pub(super) fn line(
     class: &'static str,
     text: &str,
-    middle: (f64, f64),
-    font: f64,
-    room: f64,
-) -> Html {
-    fitted(
-        class,
-        text,
-        middle,
-        font,
-        (bold_em(text) * font > room).then_some(room),
-    )
-}
-
-/// Like [`line()`], for a text that is never bold. Taken for a bold one, it could be stretched to fill its room.
-pub(super) fn plain_line(
-    class: &'static str,
-    text: &str,
-    middle: (f64, f64),
-    font: f64,
-    room: f64,
-) -> Html {
-    fitted(
-        class,
-        text,
-        middle,
-        font,
-        (text_em(text) * font > room).then_some(room),
-    )
-}
-
-fn fitted(
-    class: &'static str,
-    text: &str,
     (x, y): (f64, f64),
     font: f64,
-    width: Option<f64>,
+    room: f64,
 ) -> Html {
-    let length = width.map(|own| px(own.max(1.0)));
+    let length = (bold_em(text) * font > room).then(|| px(room.max(1.0)));
     html! {
         <text {class} x={px(x)} y={px(y)} dy="0.35em" font-size={px(font)} textLength={length} lengthAdjust="spacingAndGlyphs">
             { text }

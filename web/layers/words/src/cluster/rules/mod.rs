@@ -1,35 +1,43 @@
-//! Why a node did what it did in a step of Raft: the rules that it checked, their values, and a sentence.
-//!
-//! The functions follow `Raft::step` of the raft crate, so that checks appear in the order in which the node made them.
-//! Wherever a step shows which branch the node took, as a reply does, they go by that.
-//!
-//! # Modules
-//! - `rule`: the rules and their groups;
-//! - `reasoning`: the result, and the record of checks from which it is made;
-//! - `step`: what a step begins with, and the comparison of terms that every message passes;
-//! - `follower`, `election` and `leader`: the rules of each role;
-//! - `members`, `snapshots` and `queries`: sections 6 to 8 in the paper's Raft;
-//! - `changed`: steps in which a node comes to a rule that the user has changed;
-//! - `state`: crashes, starts, applied entries and configurations;
-//! - `stop`: the rule of a stop.
+//! The words for the rules by which a node has taken a step of Raft. [`glassraft_reasons::rules`] finds those rules.
 
-mod changed;
-mod election;
-mod follower;
-mod leader;
-mod members;
-mod queries;
-mod reasoning;
+mod remarks;
 mod rule;
-mod snapshots;
-mod state;
-mod step;
-mod stop;
 
-pub use leader::uncommitted;
-pub use reasoning::{Check, Note, Reasoning, entries};
-pub use rule::{Group, Rule};
-pub use state::on_disk;
-pub use step::explain;
-pub use stop::explain_stop;
-pub use stop::plain_sentence;
+use glassraft_explanation::stop::{self, Stop};
+use glassraft_reasons::rules;
+use glassraft_run::RaftStep;
+use glassraft_world::Setup;
+
+use crate::texts::Phrase;
+
+use remarks::worded;
+
+pub use glassraft_reasons::rules::{Check, Group, Rule, on_disk};
+pub use remarks::entries;
+pub use rule::{GroupWords, RuleWords};
+
+/// Why a node did what it did in a step, in the present language.
+pub type Reasoning = rules::Reasoning<Phrase>;
+
+/// How a step differs from the paper, in the present language.
+pub type Note = rules::Note<Phrase>;
+
+/// Explains a step of a run with this setup.
+pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
+    rules::explain(step, setup).map(worded)
+}
+
+/// Why the node has done what the caption of a stop says.
+pub fn explain_stop(stop: &Stop, setup: &Setup) -> Reasoning {
+    stop::explain_stop(stop, setup).map(worded)
+}
+
+/// The sentence about a step outside the Logs view.
+pub fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
+    worded(rules::plain_sentence(step, setup))
+}
+
+/// Why an entry that a leader knows to be on a majority is not committed after a step.
+pub fn uncommitted(step: &RaftStep) -> Option<Phrase> {
+    rules::uncommitted(step).map(worded)
+}

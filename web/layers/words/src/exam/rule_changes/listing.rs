@@ -4,7 +4,7 @@ use glassraft_lessons::harm::Harm;
 use glassraft_raft::{PaperRule, RuleChange};
 use glassraft_world::promises::Promise;
 
-use crate::cluster::rules::Group;
+use crate::cluster::rules::{Group, GroupWords as _};
 use crate::texts::{explore, rule_changes};
 
 use super::verdict::{description, label, rule_of, verdict};

@@ -13,7 +13,7 @@ use glassraft_world::{
 };
 
 use crate::cluster::promises;
-use crate::cluster::rules::{Rule, entries, explain};
+use crate::cluster::rules::{Rule, RuleWords as _, entries, explain};
 use crate::exam::log_table::StoryPanel;
 use crate::model::Figure;
 use crate::texts::{

@@ -7,19 +7,14 @@ use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_run::RaftStep;
 use glassraft_world::{MessageKind, Ruling};
 
-use crate::cluster::captions::paper::configuration;
-use crate::texts::{Phrase, phrase, raft_rules, rule_changes, told};
-
 use super::reasoning::{Check, Note, Reasoning, change, entries, vote_of};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 
 /// The explanation of a step under changed rules; `None` if no change has affected the step.
-pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
+pub(super) fn explain(step: &RaftStep, title: &Remark) -> Option<Reasoning> {
     let changed = step.reached;
     let rule = changed.iter().find_map(Rule::of_change)?;
-    let descriptions = changed
-        .iter()
-        .map(|it| Phrase::from(told(&it.description())));
     let node = step.node;
     let members = &step.after.configuration;
     let is_ruled = |ruling| step.rulings.contains(&ruling);
@@ -27,18 +22,23 @@ pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
         reaction(step),
         snapshot(step),
         effect(step, changed),
-        (*members != step.before.configuration).then(|| configuration(node, members)),
-        is_ruled(Ruling::QueryAnswered).then(|| rule_changes::answers_query(node)),
-        is_ruled(Ruling::Resigned).then(|| rule_changes::steps_down(node)),
+        (*members != step.before.configuration)
+            .then(|| remark!(Uses, node, members = members.clone())),
+        is_ruled(Ruling::QueryAnswered).then(|| remark!(ChangedAnswersQuery, node)),
+        is_ruled(Ruling::Resigned).then(|| remark!(ChangedStepsDown, node)),
     ];
-    let told_so_far = sentences.into_iter().flatten().reduce(Phrase::then);
+    let sentences = Vec::from_iter(sentences.into_iter().flatten());
     let values = values(step);
     Some(Reasoning {
         title: title.clone(),
         checks: vec![Check { rule, values }],
         deciding: Some(rule),
-        sentence: told_so_far.unwrap_or_else(|| raft_rules::title_as_sentence(title.clone())),
-        note: descriptions.reduce(Phrase::then).map(Note::Broken),
+        sentence: if sentences.is_empty() {
+            remark!(TitleAsSentence, title = title.clone())
+        } else {
+            remark!(Several, sentences)
+        },
+        note: Some(Note::Broken(remark!(Describes, changed))),
         changed,
     })
 }
@@ -54,32 +54,30 @@ pub(super) fn skips(changes: RuleChanges, rule: Rule) -> bool {
 }
 
 /// How the node has dealt with a message.
-fn reaction(step: &RaftStep) -> Option<Phrase> {
+fn reaction(step: &RaftStep) -> Option<Remark> {
     let node = step.node;
     let packet = step.received()?.packet;
     if step.after.role().is_none() && !step.before.machine.disk_full && !is_interrupted(step) {
-        return Some(rule_changes::halts(node));
+        return Some(remark!(ChangedHalts, node));
     }
     let is_silent = step.sent.is_empty() && step.waiting.is_empty();
     if is_silent && (&step.before, &step.progress_before) == (&step.after, &step.progress_after) {
-        return Some(phrase!(rule_changes::Ignores, node, from = packet.from));
+        return Some(remark!(ChangedIgnores, node, from = packet.from));
     }
     let from = packet.from;
     let agrees = !step.reply()?.packet.reject;
     Some(match packet.kind {
         MessageKind::VoteRequest if agrees => {
-            phrase!(
-                rule_changes::Votes,
-                node,
-                candidate = from,
-                term = step.after.term
-            )
+            remark!(ChangedVotes, node, candidate = from, term = step.after.term)
         }
         MessageKind::VoteRequest => {
-            raft_rules::title_as_sentence(phrase!(raft_rules::Refuses, pre = false, node, from))
+            remark!(
+                TitleAsSentence,
+                title = remark!(Refuses, pre = false, node, from)
+            )
         }
         MessageKind::Snapshot => return None,
-        _ => phrase!(rule_changes::Answers, node, from, accepts = agrees),
+        _ => remark!(ChangedAnswers, node, from, accepts = agrees),
     })
 }
 
@@ -88,18 +86,18 @@ fn is_interrupted(step: &RaftStep) -> bool {
     step.rulings.contains(&Ruling::SnapshotInterrupted)
 }
 
-fn snapshot(step: &RaftStep) -> Option<Phrase> {
+fn snapshot(step: &RaftStep) -> Option<Remark> {
     let node = step.node;
     let index = step.after.snapshot_index;
     if is_interrupted(step) {
-        return Some(rule_changes::interrupted(node));
+        return Some(remark!(ChangedInterrupted, node));
     }
     (step.after.role().is_some() && index != step.before.snapshot_index)
-        .then(|| phrase!(rule_changes::Saves, node, index))
+        .then(|| remark!(ChangedSaves, node, index))
 }
 
 /// The most important thing that the step has changed.
-fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Phrase> {
+fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Remark> {
     let node = step.node;
     let before = &step.before;
     let after = &step.after;
@@ -113,39 +111,31 @@ fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Phrase> {
         .iter()
         .any(|it| Rule::of_change(it) == Some(Rule::Timeout));
     Some(match (after.role(), differs) {
-        (Some(Role::Leader), _) if is_new => phrase!(rule_changes::Leads, node, term),
-        (Some(Role::Candidate), _) if is_new => phrase!(rule_changes::Stands, node, term),
+        (Some(Role::Leader), _) if is_new => remark!(ChangedLeads, node, term),
+        (Some(Role::Candidate), _) if is_new => remark!(ChangedStands, node, term),
         _ if after.commit > before.commit.max(after.snapshot_index) => {
             let entries = entries(&(before.commit + 1..=after.commit));
-            phrase!(rule_changes::Commits, node, entries)
+            remark!(ChangedCommits, node, entries)
         }
         _ if after.applied > before.applied.max(after.snapshot_index) => {
             let entries = entries(&(before.applied + 1..=after.applied));
-            phrase!(raft_rules::Applies, node, entries)
+            remark!(Applies, node, entries)
         }
         (_, Some(first)) if first > last => {
-            phrase!(
-                rule_changes::Deletes,
-                node,
-                entries = entries(&(first..=was_last))
-            )
+            remark!(ChangedDeletes, node, entries = entries(&(first..=was_last)))
         }
         (Some(_), Some(first)) => {
-            phrase!(
-                rule_changes::Writes,
-                node,
-                entries = entries(&(first..=last))
-            )
+            remark!(ChangedWrites, node, entries = entries(&(first..=last)))
         }
         _ if before.vote.is_some() && after.vote.is_none() && term <= before.term => {
-            rule_changes::forgets(node)
+            remark!(ChangedForgets, node)
         }
         (Some(_), _)
             if is_about_timer
                 && step.received().is_some()
                 && after.election_timer != before.election_timer =>
         {
-            rule_changes::resets(node)
+            remark!(ChangedResets, node)
         }
         _ => return None,
     })

@@ -5,14 +5,13 @@ use glassraft_raft::answers_snapshot;
 use glassraft_run::{RaftStep, RaftTrigger};
 use glassraft_world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
 
-use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
-
 use super::reasoning::{Walk, change, compare, electorates, named_entries, set, slice};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 use super::state::both_majorities;
 
 /// Explains how a leader handles a follower's reply (`handle_append_response` of the raft crate).
-pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
+pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Remark> {
     let packet = &message.packet;
     let node = walk.node;
     let index = u64::from(packet.index);
@@ -26,7 +25,7 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     };
     let (Some(before), after) = progress else {
         walk.decide(Rule::Outdated, []);
-        return Some(phrase!(raft_rules::NoLongerAsks, node, from));
+        return Some(remark!(NoLongerAsks, node, from));
     };
     if packet.reject {
         return back_up(walk, packet, message.reject_hint, [before, after?]);
@@ -43,12 +42,7 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         let known = format!("matchIndex {index} ≤ matchIndex[{from}] {matched}");
         let next = after.and_then(|after| next_change(before, after));
         walk.decide(Rule::Outdated, [known].into_iter().chain(next));
-        return Some(phrase!(
-            raft_rules::OldAcknowledgement,
-            node,
-            from,
-            index = matched
-        ));
+        return Some(remark!(OldAcknowledgement, node, from, index = matched));
     }
     // The entry that this reply commits may remove its sender.
     if after.is_some_and(|it| it.match_index() != index) {
@@ -59,7 +53,7 @@ pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
     walk.decide(Rule::Acknowledged, raised.into_iter().chain(next));
     let committed = commit(walk, (from, index));
     note_pipelining(walk);
-    Some(committed.unwrap_or_else(|| phrase!(raft_rules::Records, node, from, index)))
+    Some(committed.unwrap_or_else(|| remark!(Records, node, from, index)))
 }
 
 fn next_change(before: PeerProgress, after: PeerProgress) -> Option<String> {
@@ -73,7 +67,7 @@ fn back_up(
     packet: &Packet,
     hint: Option<u32>,
     [before, after]: [PeerProgress; 2],
-) -> Option<Phrase> {
+) -> Option<Remark> {
     let node = walk.node;
     let index = u64::from(packet.index);
     let from = packet.from;
@@ -89,7 +83,7 @@ fn back_up(
                 .then(|| format!("prevLogIndex {index} ≠ nextIndex[{from}] {next} − 1"))
         };
         walk.decide(Rule::Outdated, [obsolete?]);
-        return Some(phrase!(raft_rules::OldRejection, node, from, index));
+        return Some(remark!(OldRejection, node, from, index));
     }
     let lost = change(&format!("matchIndex[{from}]"), matched, after.match_index());
     let is_lost = lost.is_some();
@@ -101,37 +95,37 @@ fn back_up(
     match hint {
         None => {}
         Some(_) if walk.is_paper() => walk.adds(fast_back_up(walk, from, term.into())),
-        Some(_) if was_pipelining && !is_lost => walk.departs(raft_rules::note_fall_back()),
-        Some(hint) => walk.departs(phrase!(raft_rules::NoteSkip, index = hint, term)),
+        Some(_) if was_pipelining && !is_lost => walk.departs(Remark::NoteFallBack),
+        Some(hint) => walk.departs(remark!(NoteSkip, index = hint, term)),
     }
     let lowered = after.next_index();
     let sentence = if walk.produced(MessageKind::Snapshot).is_some() {
         walk.pass(Rule::SendSnapshot, [compacted(walk, after)]);
-        phrase!(raft_rules::BacksUpToSnapshot, node, from, index)
+        remark!(BacksUpToSnapshot, node, from, index)
     } else if walk.produced(MessageKind::Append).is_some() {
-        phrase!(raft_rules::Retries, node, from, index, next = lowered)
+        remark!(Retries, node, from, index, next = lowered)
     } else {
-        phrase!(raft_rules::BacksUp, node, from, index, next = lowered)
+        remark!(BacksUp, node, from, index, next = lowered)
     };
     Some(held_back(walk, from).unwrap_or(sentence))
 }
 
 /// Replaces a sentence about a message that cannot leave yet, because the leader's disk has stalled.
-fn held_back(walk: &Walk<'_>, to: NodeId) -> Option<Phrase> {
+fn held_back(walk: &Walk<'_>, to: NodeId) -> Option<Remark> {
     let node = walk.node;
     let step = walk.step;
     let is_held = step.sent.is_empty() && step.waiting.iter().any(|it| it.packet.to == to);
-    is_held.then(|| phrase!(raft_rules::HoldsBack, node, to))
+    is_held.then(|| remark!(HoldsBack, node, to))
 }
 
 /// Which of the three cases of the fast back-up applies. `term` is XTerm, or 0 if the follower's log is too short.
-fn fast_back_up(walk: &Walk<'_>, from: NodeId, term: u64) -> Phrase {
+fn fast_back_up(walk: &Walk<'_>, from: NodeId, term: u64) -> Remark {
     let node = walk.node;
     let mut entries = walk.before.newest_entries();
     match term {
-        0 => paper::note_past_end(from),
-        _ if entries.any(|entry| entry.term() == term) => phrase!(paper::NotePastTerm, node, term),
-        _ => phrase!(paper::NoteBeforeTerm, node, from, term),
+        0 => remark!(PaperNotePastEnd, from),
+        _ if entries.any(|entry| entry.term() == term) => remark!(PaperNotePastTerm, node, term),
+        _ => remark!(PaperNoteBeforeTerm, node, from, term),
     }
 }
 
@@ -155,7 +149,7 @@ fn of_majority(indexes: &[u64]) -> u64 {
 
 /// Explains whether a leader commits after one matchIndex has risen (`maybe_commit` of the raft crate). `None` if no new entry is on a
 /// majority.
-fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> {
+fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Remark> {
     let node = walk.node;
     let step = walk.step;
     let current = walk.before.term;
@@ -186,21 +180,22 @@ fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> 
     Some(if term == current {
         let entries = named_entries(walk.before, &(commit + 1..=index));
         if index == commit + 1 {
-            phrase!(raft_rules::CommitsOne, node, entries, term)
+            remark!(CommitsOne, node, entries, term)
         } else {
-            phrase!(raft_rules::Commits, node, entries, index, term)
+            remark!(Commits, node, entries, index, term)
         }
     } else if has_committed {
-        walk.breaks(raft_rules::broken_counting());
-        phrase!(raft_rules::CommitsByCounting, node, index, term, current)
+        walk.breaks(Remark::BrokenCounting);
+        remark!(CommitsByCounting, node, index, term, current)
     } else {
-        phrase!(raft_rules::DoesNotCommit, node, index, term, current)
+        remark!(DoesNotCommit, node, index, term, current)
     })
 }
 
 /// Why an entry that a leader knows to be on a majority is not committed after a step (Figure 8 of the paper). The leader
 /// checks this only when a matchIndex rises, but it stays true during the steps that follow.
-pub fn uncommitted(step: &RaftStep) -> Option<Phrase> {
+#[must_use]
+pub fn uncommitted(step: &RaftStep) -> Option<Remark> {
     let leader = &step.after;
     let matched = |voter| step.progress(voter).1.map_or(0, |it| it.match_index());
     let electorates = electorates(leader).into_iter();
@@ -208,7 +203,7 @@ pub fn uncommitted(step: &RaftStep) -> Option<Phrase> {
     let index = on_majority.min().filter(|index| *index > leader.commit)?;
     let term = leader.term_at(index)?;
     let current = leader.term;
-    (term != current).then(|| phrase!(raft_rules::StillUncommitted, index, term, current))
+    (term != current).then(|| remark!(StillUncommitted, index, term, current))
 }
 
 fn note_pipelining(walk: &mut Walk<'_>) {
@@ -219,12 +214,12 @@ fn note_pipelining(walk: &mut Walk<'_>) {
             && progress.is_some_and(|progress| progress.state() == ProgressState::Replicate)
     });
     if runs_ahead {
-        walk.departs(raft_rules::note_pipelining());
+        walk.departs(Remark::NotePipelining);
     }
 }
 
 /// Explains what a leader does in a step that no reply to its AppendEntries has triggered.
-pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn act(walk: &mut Walk<'_>) -> Option<Remark> {
     // Only replies raise a follower's matchIndex or cause a retry. If either has happened, Consul has handled several queued replies in
     // this step, which no single rule explains.
     let has_replies = walk.step.progress_before.iter().any(|before| {
@@ -250,24 +245,24 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
 }
 
 /// Explains a disk write of the leader, whose own matchIndex is what its disk has.
-fn store(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn store(walk: &mut Walk<'_>) -> Option<Remark> {
     let node = walk.node;
     let (before, after) = walk.step.progress(node);
     let index = after?.match_index();
     let raised = change(&format!("matchIndex[{node}]"), before?.match_index(), index)?;
     walk.decide(Rule::Persist, [raised]);
-    walk.departs(raft_rules::note_own_disk());
+    walk.departs(Remark::NoteOwnDisk);
     Some(commit(walk, (node, index)).unwrap_or_else(|| {
         walk.deciding = Some(Rule::Majority);
         if walk.before.configuration.is_voter(node) {
-            phrase!(raft_rules::Stores, node, index)
+            remark!(Stores, node, index)
         } else {
-            phrase!(whole_paper::StoresUncounted, node, index)
+            remark!(PaperStoresUncounted, node, index)
         }
     }))
 }
 
-fn propose(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn propose(walk: &mut Walk<'_>) -> Option<Remark> {
     let added = walk.before.last_index() + 1..=walk.after.last_index();
     if added.is_empty() {
         return None;
@@ -279,12 +274,12 @@ fn propose(walk: &mut Walk<'_>) -> Option<Phrase> {
     }
     note_pipelining(walk);
     if walk.options_break(BrokenRule::AnswerEarly) == [true; 2] {
-        walk.breaks(raft_rules::broken_early());
+        walk.breaks(Remark::BrokenEarly);
     }
     let node = walk.node;
     let term = walk.after.term;
     let entries = named_entries(walk.after, &added);
-    Some(phrase!(raft_rules::Proposes, node, entries, term))
+    Some(remark!(Proposes, node, entries, term))
 }
 
 /// Compares the leader's last index with the receiver's nextIndex at the time of sending, which is where the AppendEntries begins.
@@ -294,7 +289,7 @@ fn reaches(walk: &Walk<'_>, append: &Packet) -> String {
     format!("lastIndex {last} ≥ nextIndex[{}] {next}", append.to)
 }
 
-fn send(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn send(walk: &mut Walk<'_>) -> Option<Remark> {
     // A sync that changes no follower's progress only releases messages on which earlier steps have decided.
     let step = walk.step;
     if step.trigger == RaftTrigger::Synced && step.progress_before == step.progress_after {
@@ -305,43 +300,37 @@ fn send(walk: &mut Walk<'_>) -> Option<Phrase> {
 }
 
 /// The receiver of the step's main message, and the sentence that says that it is sent.
-fn produce(walk: &mut Walk<'_>) -> Option<(NodeId, Phrase)> {
+fn produce(walk: &mut Walk<'_>) -> Option<(NodeId, Remark)> {
     let node = walk.node;
     if let Some(order) = walk.produced(MessageKind::TimeoutNow) {
         walk.decide(Rule::Transfer, []);
-        return Some((
-            order.to,
-            phrase!(raft_rules::HandsOver, node, to = order.to),
-        ));
+        return Some((order.to, remark!(HandsOver, node, to = order.to)));
     }
     if let Some(&Packet { to, index, .. }) = walk.produced(MessageKind::Snapshot) {
         let progress = walk.step.progress(to).1?;
         walk.decide(Rule::SendSnapshot, [compacted(walk, progress)]);
-        walk.departs(raft_rules::note_whole_snapshot());
-        return Some((to, phrase!(raft_rules::SendsSnapshot, node, to, index)));
+        walk.departs(Remark::NoteWholeSnapshot);
+        return Some((to, remark!(SendsSnapshot, node, to, index)));
     }
     let append = walk.produced(MessageKind::Append)?;
     let received = walk.step.received().map(|message| message.packet.kind);
     if received == Some(MessageKind::HeartbeatResponse) {
-        walk.departs(raft_rules::note_resend());
+        walk.departs(Remark::NoteResend);
     }
     let to = append.to;
     let index = u64::from(append.index);
     let term = append.log_term;
     if append.entries == 0 {
         walk.decide(Rule::ProbeAgain, []);
-        return Some((to, phrase!(raft_rules::Probes, node, to, index, term)));
+        return Some((to, remark!(Probes, node, to, index, term)));
     }
     walk.decide(Rule::Send, [reaches(walk, append)]);
     let entries = named_entries(walk.after, &(index + 1..=index + u64::from(append.entries)));
-    Some((
-        to,
-        phrase!(raft_rules::Sends, node, to, entries, index, term),
-    ))
+    Some((to, remark!(Sends, node, to, entries, index, term)))
 }
 
 /// Explains why a leader probes a follower again: a snapshot has long had no reply, or Consul has learned that a connection is closed.
-fn probe_again(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn probe_again(walk: &mut Walk<'_>) -> Option<Remark> {
     let mut peers = walk.step.progress_after.iter();
     let (before, after) = peers.find_map(|after| {
         let before = walk.step.progress(after.peer()).0?;
@@ -356,17 +345,17 @@ fn probe_again(walk: &mut Walk<'_>) -> Option<Phrase> {
         Rule::ProbeAgain,
         next_change(before, after).into_iter().chain(forgotten),
     );
-    Some(phrase!(raft_rules::ProbesAgain, node, to, next))
+    Some(remark!(ProbesAgain, node, to, next))
 }
 
-pub(super) fn lose_quorum(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn lose_quorum(walk: &mut Walk<'_>) -> Option<Remark> {
     let is_due = matches!(
         walk.step.trigger,
         RaftTrigger::Timeout(TimerKind::CheckQuorum)
     );
     (is_due && walk.after.role() == Some(Role::Follower)).then(|| {
         walk.decide(Rule::CheckQuorum, []);
-        walk.departs(raft_rules::note_check_quorum());
-        raft_rules::loses_quorum(walk.node)
+        walk.departs(Remark::NoteCheckQuorum);
+        remark!(LosesQuorum, node = walk.node)
     })
 }

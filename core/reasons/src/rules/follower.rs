@@ -3,9 +3,8 @@
 use glassraft_base::Role;
 use glassraft_world::Packet;
 
-use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
-
 use super::reasoning::{Walk, change, compare, entries, named_entries, slice};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 
 /// A candidate becomes a follower before it looks at a message from the leader of its term.
@@ -20,7 +19,7 @@ pub(super) fn concede(walk: &mut Walk<'_>, packet: &Packet) {
 }
 
 /// Explains how a follower handles AppendEntries (`handle_append_entries` of the raft crate).
-pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let reply = *walk.step.reply()?;
     concede(walk, packet);
     let node = walk.node;
@@ -29,13 +28,13 @@ pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     if index < commit && !walk.is_paper() {
         let below = format!("prevLogIndex {index} < commitIndex {commit}");
         walk.decide(Rule::CommittedPrefix, [below]);
-        walk.departs(raft_rules::note_committed_prefix());
-        return Some(phrase!(raft_rules::SkipsCommitted, node, index, commit));
+        walk.departs(Remark::NoteCommittedPrefix);
+        return Some(remark!(SkipsCommitted, node, index, commit));
     }
     if reply.packet.reject {
         match reply.reject_hint {
-            Some(_) if walk.is_paper() => walk.adds(paper::note_conflict()),
-            Some(hint) => walk.departs(raft_rules::note_hint(hint)),
+            Some(_) if walk.is_paper() => walk.adds(Remark::PaperNoteConflict),
+            Some(hint) => walk.departs(remark!(NoteHint, index = hint)),
             None => {}
         }
         return Some(reject(walk, packet));
@@ -45,7 +44,7 @@ pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     // Entries that this step has written cannot be on the disk yet.
     let has_written = walk.deciding == Some(Rule::Conflict) || last_new > walk.before.last_index();
     if has_written && walk.step.sent.contains(&reply) {
-        walk.breaks(raft_rules::broken_unsynced());
+        walk.breaks(Remark::BrokenUnsynced);
     }
     Some(sentence)
 }
@@ -63,27 +62,27 @@ fn skips_covered(walk: &mut Walk<'_>, index: u64) -> bool {
     is_covered
 }
 
-fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Remark {
     let index = u64::from(packet.index);
     let term = packet.log_term;
     let node = walk.node;
     let last = walk.before.last_index();
     if skips_covered(walk, index) {
-        return whole_paper::contradicts_snapshot(node);
+        return remark!(PaperContradictsSnapshot, node);
     }
     let (values, sentence) = match walk.before.term_at(index) {
         Some(own) => (
             format!("log[{index}].term {own} ≠ prevLogTerm {term}"),
-            phrase!(raft_rules::RejectsMismatch, node, index, own, term),
+            remark!(RejectsMismatch, node, index, own, term),
         ),
         None if index > last => (
             format!("prevLogIndex {index} > lastIndex {last}"),
-            phrase!(raft_rules::RejectsMissing, node, index, last),
+            remark!(RejectsMissing, node, index, last),
         ),
         // A frame does not have the term of the last compacted entry.
         None => (
             format!("log[{index}].term ≠ prevLogTerm {term}"),
-            phrase!(raft_rules::RejectsCompacted, node, index, term),
+            remark!(RejectsCompacted, node, index, term),
         ),
     };
     walk.decide(Rule::LogMatch, [values]);
@@ -91,7 +90,7 @@ fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
 }
 
 /// Explains how a follower accepts a request whose last entry has the index `last_new`.
-fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
+fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Remark {
     let node = walk.node;
     let from = packet.from;
     let index = u64::from(packet.index);
@@ -126,14 +125,14 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
             walk.deciding = Some(Rule::NewerTerm);
             let later = packet.term;
             let current = walk.before.term;
-            phrase!(raft_rules::StepsDown, node, from, term = later, current)
+            remark!(StepsDown, node, from, term = later, current)
         }
-        None => phrase!(raft_rules::AcceptsEmpty, node, from, index),
+        None => remark!(AcceptsEmpty, node, from, index),
     }
 }
 
 /// Explains how a follower stores the entries of a request. A conflict shows as an entry that has replaced one of another term.
-fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
+fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Remark {
     let before = walk.before;
     let after = walk.after;
     let node = walk.node;
@@ -156,7 +155,7 @@ fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
             [format!("+ {}", slice(&(index..=last_new)))],
         );
         let entries = named_entries(before, &deleted);
-        return phrase!(raft_rules::Truncates, node, from, entries, index, own, term);
+        return remark!(Truncates, node, from, entries, index, own, term);
     }
     let agrees = if overlap.is_empty() {
         compare(("prevLogIndex", first - 1), ("lastIndex", last))
@@ -167,23 +166,23 @@ fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     if last_new <= last {
         let known = format!("lastNewIndex {last_new} ≤ lastIndex {last}");
         walk.decide(Rule::AppendNew, [known]);
-        return phrase!(raft_rules::HasEntries, node, entries = entries(&overlap));
+        return remark!(HasEntries, node, entries = entries(&overlap));
     }
     let added = last + 1..=last_new;
     walk.decide(Rule::AppendNew, [format!("+ {}", slice(&added))]);
     let entries = named_entries(after, &added);
-    phrase!(raft_rules::Appends, node, from, entries, index = last)
+    remark!(Appends, node, from, entries, index = last)
 }
 
-fn learns_commit(walk: &Walk<'_>, packet: &Packet) -> Phrase {
+fn learns_commit(walk: &Walk<'_>, packet: &Packet) -> Remark {
     let entries = named_entries(walk.after, &(walk.before.commit + 1..=walk.after.commit));
     let node = walk.node;
     let from = packet.from;
-    phrase!(raft_rules::LearnsCommit, node, from, entries)
+    remark!(LearnsCommit, node, from, entries)
 }
 
 /// Explains how a follower handles a heartbeat (`handle_heartbeat` of the raft crate).
-pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let node = walk.node;
     let from = packet.from;
     let term = packet.term;
@@ -197,7 +196,7 @@ pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     let has_committed = raised.is_some();
     let compared = compare(("commit", commit), ("commitIndex", own));
     walk.pass(Rule::TakeHeartbeat, raised.into_iter().chain([compared]));
-    walk.departs(raft_rules::note_heartbeat());
+    walk.departs(Remark::NoteHeartbeat);
     if has_committed {
         walk.deciding = Some(Rule::TakeHeartbeat);
         return Some(learns_commit(walk, packet));
@@ -206,21 +205,21 @@ pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     Some(match walk.before.role() {
         Some(Role::Leader) => {
             let current = walk.before.term;
-            phrase!(raft_rules::StepsDown, node, from, term, current)
+            remark!(StepsDown, node, from, term, current)
         }
-        _ => phrase!(raft_rules::Follows, node, from, term),
+        _ => remark!(Follows, node, from, term),
     })
 }
 
 /// The index for a read is the leader's commitIndex, so the raft crate adopts it if the log has that entry of the leader's term.
-pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let raised = change("commitIndex", walk.before.commit, walk.after.commit)?;
     walk.decide(Rule::ReadIndex, [raised]);
     Some(learns_commit(walk, packet))
 }
 
 /// Explains how a follower handles a snapshot (`handle_snapshot` and `restore` of the raft crate).
-pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let acknowledged = u64::from(walk.step.reply()?.packet.index);
     concede(walk, packet);
     let node = walk.node;
@@ -233,11 +232,11 @@ pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     if index < commit {
         let below = format!("lastIncludedIndex {index} < commitIndex {commit}");
         walk.decide(Rule::OldSnapshot, [below]);
-        return Some(phrase!(raft_rules::IgnoresOldSnapshot, node, index, commit));
+        return Some(remark!(IgnoresOldSnapshot, node, index, commit));
     }
     if acknowledged < index {
         walk.decide(Rule::MembersOnly, []);
-        return Some(raft_rules::ignores_foreign_snapshot(node));
+        return Some(remark!(IgnoresForeignSnapshot, node));
     }
     // The entry before the log is the last one of an earlier snapshot, and so is committed.
     let own = before
@@ -247,8 +246,8 @@ pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         let same = format!("log[{index}].term {term} = lastIncludedTerm {term}");
         let raised = change("commitIndex", commit, walk.after.commit);
         walk.decide(Rule::KeepLog, [same].into_iter().chain(raised));
-        walk.departs(raft_rules::note_kept_log());
-        return Some(phrase!(raft_rules::KeepsLog, node, index, term));
+        walk.departs(Remark::NoteKeptLog);
+        return Some(remark!(KeepsLog, node, index, term));
     }
     let differs = match own {
         Some(own) => format!("log[{index}].term {own} ≠ lastIncludedTerm {term}"),
@@ -257,6 +256,6 @@ pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     walk.pass(Rule::KeepLog, [differs]);
     let applied = change("lastApplied", before.applied, walk.after.applied);
     walk.decide(Rule::Install, applied);
-    walk.departs(raft_rules::note_whole_snapshot());
-    Some(phrase!(raft_rules::Installs, node, from, index, term))
+    walk.departs(Remark::NoteWholeSnapshot);
+    Some(remark!(Installs, node, from, index, term))
 }

@@ -5,15 +5,13 @@ use glassraft_raft::{Order, RuleChanges};
 use glassraft_run::{RaftStep, RaftTrigger};
 use glassraft_world::{MessageKind, Packet, RaftMessage, Ruling, Setup};
 
-use crate::cluster::captions::paper;
-use crate::cluster::message_fields;
-use crate::texts::{Argument, Phrase, consul, phrase, raft_rules, whole_paper};
-
 use super::reasoning::{Reasoning, Walk};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 use super::{changed, election, follower, leader, members, queries, snapshots, state};
 
 /// Explains a step of a run with this setup.
+#[must_use]
 pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
     let mut walk = Walk::new(step, setup);
     let title = title(&walk);
@@ -51,7 +49,7 @@ pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
 
 /// The sentence for a step that no rule explains. After a pause, for example, Consul puts messages aside, and later handles all of them in
 /// one step.
-fn without_rule(walk: &mut Walk<'_>) -> Phrase {
+fn without_rule(walk: &mut Walk<'_>) -> Remark {
     walk.checks.clear();
     walk.deciding = None;
     walk.note = None;
@@ -59,59 +57,40 @@ fn without_rule(walk: &mut Walk<'_>) -> Phrase {
     match walk.step.received() {
         Some(RaftMessage { packet, .. }) => {
             let from = packet.from;
-            let message = the_message(packet);
-            phrase!(raft_rules::DoesNotAct, node, from, message)
+            let message = packet.kind;
+            remark!(DoesNotAct, node, from, message)
         }
         None if walk.is_paper() => {
-            let told = match &walk.step.trigger {
-                RaftTrigger::Action(action) => {
-                    Order::of(action).and_then(|order| paper::order(node, order))
-                }
+            let order = match &walk.step.trigger {
+                RaftTrigger::Action(action) => Order::of(action),
                 _ => None,
             };
-            told.unwrap_or_else(|| raft_rules::title_as_sentence(title(walk)))
+            remark!(Obeys, node, order, title = title(walk))
         }
-        None => raft_rules::resumes(node),
+        None => remark!(Resumes, node),
     }
 }
 
-fn title(walk: &Walk<'_>) -> Phrase {
+fn title(walk: &Walk<'_>) -> Remark {
     let node = walk.node;
     match &walk.step.trigger {
         RaftTrigger::Message(RaftMessage { packet, .. }) => {
             let from = packet.from;
-            let (kind, name) = kind_and_name(packet);
-            phrase!(raft_rules::TitleReceives, kind, node, from, name)
+            remark!(TitleReceives, node, from, message = packet.kind)
         }
-        RaftTrigger::Timeout(TimerKind::Election) => raft_rules::title_timeout(node),
-        RaftTrigger::Timeout(TimerKind::CheckQuorum) => raft_rules::title_quorum(node),
-        RaftTrigger::Synced => raft_rules::title_synced(node),
-        _ if walk.after.role().is_none() => raft_rules::title_down(node),
-        _ if walk.before.role().is_none() => raft_rules::title_start(node),
-        _ if walk.has_ruled(Ruling::QueryReceived) => whole_paper::title_query(node),
-        RaftTrigger::Proposal => raft_rules::title_proposal(node),
-        _ => raft_rules::title_other(node),
+        RaftTrigger::Timeout(TimerKind::Election) => remark!(TitleTimeout, node),
+        RaftTrigger::Timeout(TimerKind::CheckQuorum) => remark!(TitleQuorum, node),
+        RaftTrigger::Synced => remark!(TitleSynced, node),
+        _ if walk.after.role().is_none() => remark!(TitleDown, node),
+        _ if walk.before.role().is_none() => remark!(TitleStart, node),
+        _ if walk.has_ruled(Ruling::QueryReceived) => remark!(PaperTitleQuery, node),
+        RaftTrigger::Proposal => remark!(TitleProposal, node),
+        _ => remark!(TitleOther, node),
     }
 }
 
-fn kind_and_name(packet: &Packet) -> (Argument, &'static str) {
-    let kind = match packet.kind {
-        MessageKind::Heartbeat => "heartbeat",
-        MessageKind::Proposal | MessageKind::LeaseRequest => "proposal",
-        kind if kind.is_response() => "reply",
-        _ => "other",
-    };
-    let name = message_fields::name(packet.kind).unwrap_or_default();
-    (Argument::Choice(kind), name)
-}
-
-fn the_message(packet: &Packet) -> Phrase {
-    let (kind, name) = kind_and_name(packet);
-    phrase!(raft_rules::TheMessage, kind, name)
-}
-
 /// Explains what a node does with a message. This and all functions for a role return `None` if the node has not acted on it.
-fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
+fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Remark> {
     let packet = &message.packet;
     let node = walk.node;
     let from = packet.from;
@@ -129,10 +108,10 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     }
     if is_reply && !is_member && !walk.is_paper() {
         walk.decide(Rule::MembersOnly, []);
-        return Some(phrase!(raft_rules::IgnoresStranger, node, from));
+        return Some(remark!(IgnoresStranger, node, from));
     }
     if packet.kind == MessageKind::VoteRequest && !is_member && walk.before.has_consul() {
-        return Some(phrase!(consul::Stranger, node, candidate = from));
+        return Some(remark!(ConsulStranger, node, candidate = from));
     }
     // Forwarded requests of clients have no term.
     if term == 0 {
@@ -156,8 +135,8 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
             walk.decide(Rule::NewerTerm, later);
             if walk.after.term == term && !is_request(packet.kind) {
                 return Some(match walk.before.role() {
-                    Some(Role::Leader) => phrase!(raft_rules::StepsDown, node, from, term, current),
-                    _ => phrase!(raft_rules::AdoptsTerm, node, from, term, current),
+                    Some(Role::Leader) => remark!(StepsDown, node, from, term, current),
+                    _ => remark!(AdoptsTerm, node, from, term, current),
                 });
             }
         }
@@ -192,44 +171,30 @@ fn term_rule(kind: MessageKind) -> Option<Rule> {
     }
 }
 
-fn earlier_term(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+fn earlier_term(walk: &mut Walk<'_>, packet: &Packet) -> Remark {
     let node = walk.node;
     let from = packet.from;
-    let message = the_message(packet);
+    let message = packet.kind;
     let term = packet.term;
     let current = walk.before.term;
     let rule = term_rule(packet.kind).unwrap_or(Rule::Outdated);
     walk.decide(rule, [format!("term {term} < currentTerm {current}")]);
     if walk.step.reply().is_none() {
         if is_request(packet.kind) {
-            walk.departs(raft_rules::note_no_reply());
+            walk.departs(Remark::NoteNoReply);
         }
-        phrase!(
-            raft_rules::IgnoresOldTerm,
-            node,
-            from,
-            message,
-            term,
-            current
-        )
+        remark!(IgnoresOldTerm, node, from, message, term, current)
     } else if packet.kind == MessageKind::PreVoteRequest {
-        walk.departs(raft_rules::note_pre_vote());
-        phrase!(raft_rules::RefusesOldTerm, node, from, term, current)
+        walk.departs(Remark::NotePreVote);
+        remark!(RefusesOldTerm, node, from, term, current)
     } else {
-        walk.departs(raft_rules::note_bare_reply());
-        phrase!(
-            raft_rules::RejectsOldTerm,
-            node,
-            from,
-            message,
-            term,
-            current
-        )
+        walk.departs(Remark::NoteBareReply);
+        remark!(RejectsOldTerm, node, from, message, term, current)
     }
 }
 
 /// Explains a step that no request or reply of Raft has triggered. Such a step is recognised by what it has changed.
-fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn act(walk: &mut Walk<'_>) -> Option<Remark> {
     let leads = |role| role == Some(Role::Leader);
     match (leads(walk.before.role()), leads(walk.after.role())) {
         (true, true) => leader::act(walk),

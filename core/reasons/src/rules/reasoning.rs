@@ -3,33 +3,28 @@
 use std::ops::RangeInclusive;
 
 use glassraft_base::{BrokenRule, NodeId};
-use glassraft_explanation::narration::Subject;
 use glassraft_raft::RuleChanges;
 use glassraft_run::{NodeFrame, RaftStep};
 use glassraft_world::{MessageKind, Packet, Ruling, Setup, SystemKind};
 
-use crate::model::is_made_up;
-use crate::shared::names::value;
-use crate::texts::{Phrase, list, phrase, raft_rules, width};
-
+use super::remark::{Entries, Remark};
 use super::rule::Rule;
 
-/// A sentence names the values of entries only if there are this few, and if their list is this short.
+/// A sentence names the values of entries only if there are this few.
 const MAX_NAMED_ENTRIES: u64 = 3;
-const MAX_VALUES_WIDTH: usize = 22;
 
-/// Why a node did what it did in a step.
+/// Why a node did what it did in a step. The app replaces each [`Remark`] with its words.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Reasoning {
+pub struct Reasoning<Text = Remark> {
     /// What the step begins with. It does not tell the outcome.
-    pub title: Phrase,
+    pub title: Text,
     /// The checks in the order in which the node made them. Each rule occurs at most once.
     pub checks: Vec<Check>,
     /// The rule of the check that settled the outcome; `None` if the node made no check.
     pub deciding: Option<Rule>,
     /// The outcome with its reason.
-    pub sentence: Phrase,
-    pub note: Option<Note>,
+    pub sentence: Text,
+    pub note: Option<Note<Text>>,
     /// The changes that have had a say. If there are any, the only check names a changed rule, and nothing is claimed
     /// about the other rules.
     pub changed: RuleChanges,
@@ -46,16 +41,33 @@ pub struct Check {
 
 /// How a step differs from the paper.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Note {
+pub enum Note<Text = Remark> {
     /// The system works this way. In the paper's Raft, this is a variant or an addition to Figure 2.
-    Departure(Phrase),
+    Departure(Text),
     /// The raft crate works this way, whereas the real system does not.
-    OfCrate(Phrase),
+    OfCrate(Text),
     /// The user has told the node to break a rule.
-    Broken(Phrase),
+    Broken(Text),
 }
 
-impl Reasoning {
+impl<Text> Reasoning<Text> {
+    /// The same reasoning, with another form of each of its texts.
+    pub fn map<Other>(self, convert: impl Fn(Text) -> Other) -> Reasoning<Other> {
+        Reasoning {
+            title: convert(self.title),
+            checks: self.checks,
+            deciding: self.deciding,
+            sentence: convert(self.sentence),
+            note: self.note.map(|note| match note {
+                Note::Departure(text) => Note::Departure(convert(text)),
+                Note::OfCrate(text) => Note::OfCrate(convert(text)),
+                Note::Broken(text) => Note::Broken(convert(text)),
+            }),
+            changed: self.changed,
+        }
+    }
+
+    #[must_use]
     pub fn check(&self, rule: Rule) -> Option<&Check> {
         self.checks.iter().find(|check| check.rule == rule)
     }
@@ -109,20 +121,19 @@ impl<'a> Walk<'a> {
     }
 
     /// Notes how the raft crate differs from the paper.
-    pub(super) fn departs(&mut self, how: impl Into<Phrase>) {
+    pub(super) fn departs(&mut self, how: Remark) {
         if !self.is_paper() {
             self.adds(how);
         }
     }
 
     /// Notes a departure from the paper. A step has room for only one note, so the first stays unless a rule is broken.
-    pub(super) fn adds(&mut self, what: impl Into<Phrase>) {
-        self.note
-            .get_or_insert_with(|| Note::Departure(what.into()));
+    pub(super) fn adds(&mut self, what: Remark) {
+        self.note.get_or_insert_with(|| Note::Departure(what));
     }
 
-    pub(super) fn breaks(&mut self, how: &str) {
-        self.note = Some(Note::Broken(how.into()));
+    pub(super) fn breaks(&mut self, how: Remark) {
+        self.note = Some(Note::Broken(how));
     }
 
     /// Whether the node breaks a rule according to the options of the run, and to those that it was given later. The
@@ -147,7 +158,8 @@ pub(super) fn change(name: &str, before: u64, after: u64) -> Option<String> {
 }
 
 /// Formats a comparison with the sign that holds, as in `N 4 > commitIndex 3`.
-pub(super) fn compare(left: (&str, u64), right: (&str, u64)) -> String {
+#[must_use]
+pub fn compare(left: (&str, u64), right: (&str, u64)) -> String {
     let sign = match left.1.cmp(&right.1) {
         std::cmp::Ordering::Less => '<',
         std::cmp::Ordering::Equal => '=',
@@ -165,7 +177,7 @@ pub(super) fn slice(indexes: &RangeInclusive<u64>) -> String {
 }
 
 /// Formats a set as `{n1, n2}`.
-pub(super) fn set<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+pub fn set<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     format!("{{{}}}", texts.join(", "))
 }
@@ -184,33 +196,25 @@ pub(super) fn electorates(node: &NodeFrame) -> Vec<(&'static str, &[NodeId])> {
     }
 }
 
-/// Names a range of entries, as in “entries 6 to 10”.
-pub fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
-    let first = *indexes.start();
-    let last = *indexes.end();
-    let count = (last + 1).saturating_sub(first);
-    phrase!(raft_rules::Entries, count, first, last)
+/// A range of entries that a sentence names only by their indexes.
+pub(super) fn entries(indexes: &RangeInclusive<u64>) -> Entries {
+    Entries {
+        indexes: indexes.clone(),
+        contents: Vec::new(),
+    }
 }
 
-/// Names a range of entries in the node's log. If they are a few short writes, it adds their values: “entries 6 and 7 (emma and ubik)”.
-pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> Phrase {
-    let entries = entries(indexes);
-    if indexes.end().saturating_sub(*indexes.start()) >= MAX_NAMED_ENTRIES {
-        return entries;
-    }
-    let written = indexes.clone().map(|index| {
-        let entry = node.entry(index)?;
-        let subject = Subject::of_entry(entry);
-        let bytes = subject.value().filter(|bytes| !bytes.is_empty())?;
-        let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up(entry);
-        is_plain.then(|| value(bytes))
+/// A range of entries in a node's log, with their contents if they are few.
+pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> Entries {
+    let are_few = indexes.end().saturating_sub(*indexes.start()) < MAX_NAMED_ENTRIES;
+    let contents = are_few.then(|| {
+        indexes
+            .clone()
+            .map(|index| node.entry(index).cloned())
+            .collect()
     });
-    // A sentence names up to three indexes, so each further digit leaves less room for the values.
-    let further_digits = 3 * (indexes.end().to_string().len() - 1);
-    match written.collect::<Option<Vec<_>>>().map(list) {
-        Some(values) if width(&values.text()) + further_digits <= MAX_VALUES_WIDTH => {
-            phrase!(raft_rules::EntriesWithValues, entries, values)
-        }
-        _ => entries,
+    Entries {
+        indexes: indexes.clone(),
+        contents: contents.flatten().unwrap_or_default(),
     }
 }

@@ -4,12 +4,12 @@ use glassraft_base::BrokenRule;
 use glassraft_raft::RaftContents;
 use glassraft_run::{NodeFrame, NodeState, RaftTrigger};
 
-use crate::texts::{Phrase, list, paper, phrase, raft_rules};
-
 use super::reasoning::{Note, Walk, change, named_entries, set, vote_of};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 
 /// A node's persistent state.
+#[must_use]
 pub fn on_disk(node: &NodeFrame) -> [String; 3] {
     [
         format!("currentTerm {}", node.term),
@@ -19,7 +19,7 @@ pub fn on_disk(node: &NodeFrame) -> [String; 3] {
 }
 
 /// Explains a step in which the node stops or starts; `None` if it runs before and after the step.
-pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Remark> {
     let node = walk.node;
     let before = walk.before;
     let after = walk.after;
@@ -27,17 +27,17 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     let last = after.last_index();
     if after.state == NodeState::Removed {
         walk.decide(Rule::Removed, []);
-        return Some(raft_rules::is_removed(node));
+        return Some(remark!(IsRemoved, node));
     }
     // Apart from a full disk, only the loss of committed entries stops such a node while it handles a message.
     let stops_itself = walk.is_paper() && walk.step.received().is_some();
     if after.role().is_none() && stops_itself && !before.machine.disk_full {
         walk.decide(Rule::Conflict, [format!("commitIndex {}", before.commit)]);
-        return Some(paper::would_lose_committed(node));
+        return Some(remark!(PaperWouldLoseCommitted, node));
     }
     if after.role().is_none() {
         walk.decide(Rule::Persist, on_disk(after));
-        return Some(phrase!(raft_rules::GoesDown, node, term, last));
+        return Some(remark!(GoesDown, node, term, last));
     }
     if before.role().is_some() {
         return None;
@@ -45,19 +45,19 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     let commit = format!("commitIndex {}", after.commit);
     walk.decide(Rule::Start, on_disk(after).into_iter().chain([commit]));
     if after.commit > 0 {
-        walk.departs(raft_rules::note_kept_commit());
+        walk.departs(Remark::NoteKeptCommit);
     }
     let [_, applies_twice] = walk.options_break(BrokenRule::ApplyTwice);
     if before.vote.is_some() && after.vote.is_none() && before.term == term {
-        walk.breaks(raft_rules::broken_vote());
+        walk.breaks(Remark::BrokenVote);
     } else if applies_twice && last > 0 {
-        walk.breaks(raft_rules::broken_twice());
+        walk.breaks(Remark::BrokenTwice);
     }
-    Some(phrase!(raft_rules::Starts, node, term, last))
+    Some(remark!(Starts, node, term, last))
 }
 
 /// A node applies what is committed at the end of each step. `outcome` is the sentence about the rest of the step.
-pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phrase> {
+pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Remark>) -> Option<Remark> {
     let before = walk.before;
     let after = walk.after;
     let Some(applied) = change("lastApplied", before.applied, after.applied) else {
@@ -72,7 +72,7 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
     }
     walk.pass(Rule::Apply, [applied]);
     if duplicates(after) > duplicates(before) {
-        walk.adds(paper::note_duplicate());
+        walk.adds(Remark::PaperNoteDuplicate);
     }
     let deciding = *walk.deciding.get_or_insert(Rule::Apply);
     let reconfigured = reconfigure(walk);
@@ -83,7 +83,7 @@ pub(super) fn apply(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phra
     }
     reconfigured.or(outcome).or_else(|| {
         let entries = named_entries(after, &(before.applied + 1..=after.applied));
-        Some(phrase!(raft_rules::Applies, node = walk.node, entries))
+        Some(remark!(Applies, node = walk.node, entries))
     })
 }
 
@@ -94,7 +94,7 @@ fn duplicates(node: &NodeFrame) -> u64 {
 }
 
 /// A disk write that lets the node apply nothing. The log shrinks only when the node's snapshot is on its disk.
-pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Remark> {
     if walk.step.trigger != RaftTrigger::Synced {
         return None;
     }
@@ -104,49 +104,40 @@ pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
     let shortened = change("firstIndex", walk.before.first_index, first);
     if index == walk.before.snapshot_index && shortened.is_none() {
         walk.decide(Rule::Persist, []);
-        return Some(raft_rules::releases(node));
+        return Some(remark!(Releases, node));
     }
     let covered = format!("snapshotIndex {index}");
     walk.decide(Rule::Compact, [covered].into_iter().chain(shortened));
-    Some(phrase!(raft_rules::Compacts, node, index, first))
+    Some(remark!(Compacts, node, index, first))
 }
 
 /// Explains a change of the configuration; `None` if there is none, or the step has applied several.
-fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
+fn reconfigure(walk: &mut Walk<'_>) -> Option<Remark> {
     let old = &walk.before.configuration;
     let new = &walk.after.configuration;
     if walk.after.configures_on_append() || old == new || new.voters.is_empty() {
         return None;
     }
     let node = walk.node;
-    let voters = list(new.voters.iter().copied());
+    let voters = new.voters.clone();
     let added = new.voters.iter().filter(|it| !old.voters.contains(it));
     let removed = old.voters.iter().filter(|it| !new.voters.contains(it));
     let is_single = added.count() + removed.count() <= 1;
     let (rule, sentence) = if !new.outgoing.is_empty() {
-        (Rule::EnterJoint, raft_rules::enters_joint(node))
+        (Rule::EnterJoint, remark!(EntersJoint, node))
     } else if !old.outgoing.is_empty() {
-        (
-            Rule::LeaveJoint,
-            phrase!(raft_rules::LeavesJoint, node, voters),
-        )
+        (Rule::LeaveJoint, remark!(LeavesJoint, node, voters))
     } else if is_single {
-        (
-            Rule::SingleChange,
-            phrase!(raft_rules::Reconfigures, node, voters),
-        )
+        (Rule::SingleChange, remark!(Reconfigures, node, voters))
     } else if walk.options_break(BrokenRule::ChangeAtOnce).contains(&true) {
-        walk.breaks(raft_rules::broken_at_once());
-        (
-            Rule::EnterJoint,
-            phrase!(raft_rules::Reconfigures, node, voters),
-        )
+        walk.breaks(Remark::BrokenAtOnce);
+        (Rule::EnterJoint, remark!(Reconfigures, node, voters))
     } else {
         return None;
     };
     walk.decide(rule, configurations(walk.after));
     walk.note.take_if(|note| matches!(note, Note::Departure(_)));
-    walk.departs(raft_rules::note_when_applied());
+    walk.departs(Remark::NoteWhenApplied);
     Some(sentence)
 }
 

@@ -2,20 +2,18 @@
 
 use glassraft_base::{NodeId, Role, TimerKind};
 use glassraft_raft::configuration_of;
-use glassraft_reasons::{Refusal, refusal};
 use glassraft_run::RaftTrigger;
 use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
 
-use crate::cluster::message_fields;
-use crate::texts::{Phrase, consul, list, phrase, raft_rules};
-
 use super::reasoning::{Note, Walk, change, compare, electorates, vote_of};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 use super::state::both_majorities;
+use crate::refusal::{Refusal, refusal};
 
 /// With CheckQuorum, a node that knows a leader does not answer a candidate of a later term (thesis §4.2.3). The
 /// paper's Raft does the same when its members change (§6).
-pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
+pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Remark> {
     let packet = &message.packet;
     let asks = matches!(
         packet.kind,
@@ -32,29 +30,29 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase
         Rule::Lease
     };
     walk.decide(rule, [format!("leaderId {leader}")]);
-    walk.departs(raft_rules::note_lease());
+    walk.departs(Remark::NoteLease);
     let node = walk.node;
     let from = packet.from;
-    let name = message_fields::name(packet.kind)?;
+    let request = packet.kind;
     Some(if leader == node {
-        phrase!(raft_rules::IgnoresAsLeader, node, from, name)
+        remark!(IgnoresAsLeader, node, from, name = request)
     } else {
-        phrase!(raft_rules::IgnoresCandidate, node, from, name, leader)
+        remark!(IgnoresCandidate, node, from, name = request, leader)
     })
 }
 
 /// A request for a vote or a pre-vote whose term is not earlier than the node's.
-pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let is_granted = !walk.step.reply()?.packet.reject;
     let node = walk.node;
     let term = u64::from(packet.term);
     let from = packet.from;
     let pre = packet.kind == MessageKind::PreVoteRequest;
     let current = walk.before.term;
-    let refuses = phrase!(raft_rules::Refuses, pre, node, from);
+    let refuses = remark!(Refuses, pre, node, from);
     commit_by_vote(walk);
     if pre {
-        walk.departs(raft_rules::note_pre_vote());
+        walk.departs(Remark::NotePreVote);
     }
     let reason = refusal(walk.before, packet);
     let unspent = format!("votedFor {}", vote_of(None));
@@ -63,13 +61,13 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
             let other = format!("votedFor {vote} ≠ candidateId {from}");
             walk.decide(Rule::OneVote, [other]);
             let own = vote == node;
-            return Some(phrase!(raft_rules::RefusesVoted, refuses, own, vote, term));
+            return Some(remark!(RefusesVoted, refuses, own, vote, term));
         }
         Some(Refusal::Follows(leader)) => {
             walk.pass(Rule::OneVote, [unspent]);
             walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
-            walk.departs(raft_rules::note_known_leader());
-            return Some(phrase!(raft_rules::RefusesLed, refuses, leader, term));
+            walk.departs(Remark::NoteKnownLeader);
+            return Some(remark!(RefusesLed, refuses, leader, term));
         }
         _ if pre && term > current => {
             let later = format!("term {term} > currentTerm {current}");
@@ -83,15 +81,15 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     }
     let is_log_known = compare_logs(walk, packet);
     if is_granted {
-        return Some(phrase!(raft_rules::Grants, pre, node, from, term));
+        return Some(remark!(Grants, pre, node, from, term));
     }
     // Consul has timers of its own.
     if term > current && walk.setup.system_kind() == SystemKind::Etcd {
-        walk.departs(raft_rules::note_timer_reset());
+        walk.departs(Remark::NoteTimerReset);
     }
     match reason {
-        Some(Refusal::LaterTerm { own, candidate }) => Some(phrase!(
-            raft_rules::RefusesLastTerm,
+        Some(Refusal::LaterTerm { own, candidate }) => Some(remark!(
+            RefusesLastTerm,
             refuses,
             from,
             own,
@@ -100,8 +98,8 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         Some(Refusal::MoreEntries(more)) => {
             let index = u64::from(packet.index);
             let last_term = u64::from(packet.log_term);
-            Some(phrase!(
-                raft_rules::RefusesShorter,
+            Some(remark!(
+                RefusesShorter,
                 refuses,
                 term = last_term,
                 own = index + more,
@@ -109,7 +107,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
             ))
         }
         _ if is_log_known => None,
-        _ => Some(phrase!(raft_rules::RefusesSnapshot, refuses, from)),
+        _ => Some(remark!(RefusesSnapshot, refuses, from)),
     }
 }
 
@@ -144,12 +142,12 @@ fn commit_by_vote(walk: &mut Walk<'_>) {
         && !walk.is_paper()
     {
         walk.note
-            .get_or_insert_with(|| Note::OfCrate(raft_rules::note_commit_by_vote().into()));
+            .get_or_insert_with(|| Note::OfCrate(Remark::NoteCommitByVote));
     }
 }
 
 /// A vote, a pre-vote or the refusal of one (`step_candidate` and `poll` of the raft crate).
-pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let node = walk.node;
     let from = packet.from;
     let term = walk.after.term;
@@ -162,15 +160,15 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     if walk.before.role() != Some(asking) {
         walk.decide(Rule::Outdated, []);
         return Some(match walk.before.role() {
-            Some(Role::Leader) => phrase!(raft_rules::AlreadyLeads, node, from, term),
-            _ => phrase!(raft_rules::NoLongerAsks, node, from),
+            Some(Role::Leader) => remark!(AlreadyLeads, node, from, term),
+            _ => remark!(NoLongerAsks, node, from),
         });
     }
     commit_by_vote(walk);
     if walk.after.role() == Some(Role::Follower) {
         walk.decide(Rule::Defeat, [format!("voteGranted {}", !packet.reject)]);
-        walk.departs(raft_rules::note_defeat());
-        return Some(phrase!(raft_rules::GivesUp, node, from));
+        walk.departs(Remark::NoteDefeat);
+        return Some(remark!(GivesUp, node, from));
     }
     if pre {
         return Some(count_pre_vote(walk, packet));
@@ -182,36 +180,35 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     votes.retain(|voter| walk.before.configuration.is_voter(*voter));
     votes.sort();
     let has_majority = tally(walk, &votes);
-    let voters = list(votes);
     if walk.after.role() == Some(Role::Leader) {
         take_office(walk);
-        return Some(phrase!(raft_rules::Wins, node, term, voters));
+        return Some(remark!(Wins, node, term, voters = votes));
     }
     (!has_majority).then(|| {
         if packet.reject {
-            phrase!(raft_rules::MissesVote, node, from)
+            remark!(MissesVote, node, from)
         } else {
-            phrase!(raft_rules::GetsVote, node, from, voters)
+            remark!(GetsVote, node, from, voters = votes)
         }
     })
 }
 
 /// Explains the response to a pre-vote. No number is shown: a node can ask again in the same term, and a frame does not tell those rounds
 /// apart.
-fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Remark {
     let node = walk.node;
     let from = packet.from;
     let term = walk.after.term;
     walk.decide(Rule::AskFirst, [format!("voteGranted {}", !packet.reject)]);
-    walk.departs(raft_rules::note_pre_vote());
+    walk.departs(Remark::NotePreVote);
     if term > walk.before.term {
         campaign(walk);
         walk.deciding = Some(Rule::AskFirst);
-        phrase!(raft_rules::WinsPreVote, node, term)
+        remark!(WinsPreVote, node, term)
     } else if packet.reject {
-        phrase!(raft_rules::MissesPreVote, node, from)
+        remark!(MissesPreVote, node, from)
     } else {
-        phrase!(raft_rules::GetsPreVote, node, from)
+        remark!(GetsPreVote, node, from)
     }
 }
 
@@ -249,7 +246,7 @@ fn take_office(walk: &mut Walk<'_>) {
         .first()
         .is_some_and(|entry| configuration_of(entry).is_none())
     {
-        walk.adds(raft_rules::note_no_op());
+        walk.adds(Remark::NoteNoOp);
     }
 }
 
@@ -260,7 +257,7 @@ fn campaign(walk: &mut Walk<'_>) {
 }
 
 /// Explains what a node does when the leader has sent it `TimeoutNow`.
-pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     let node = walk.node;
     let from = packet.from;
     let term = walk.after.term;
@@ -270,11 +267,11 @@ pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> 
     walk.pass(Rule::Transfer, []);
     campaign(walk);
     walk.deciding = Some(Rule::Transfer);
-    Some(phrase!(raft_rules::TakesOver, node, from, term))
+    Some(remark!(TakesOver, node, from, term))
 }
 
 /// What a node that does not lead does by itself, or because the user tells it to.
-pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn act(walk: &mut Walk<'_>) -> Option<Remark> {
     let node = walk.node;
     let term = walk.after.term;
     let trigger = &walk.step.trigger;
@@ -293,32 +290,32 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
             return None;
         }
         take_office(walk);
-        return Some(phrase!(raft_rules::WinsAlone, node, term));
+        return Some(remark!(WinsAlone, node, term));
     }
     if stands {
         return Some(if has_timed_out {
-            phrase!(raft_rules::TimesOut, node, term)
+            remark!(TimesOut, node, term)
         } else {
-            phrase!(raft_rules::Campaigns, node, term)
+            remark!(Campaigns, node, term)
         });
     }
     if may_stand && let Some(request) = walk.produced(MessageKind::PreVoteRequest) {
         let next = request.term;
         walk.decide(Rule::AskFirst, [format!("term {next}")]);
-        walk.departs(raft_rules::note_pre_vote());
+        walk.departs(Remark::NotePreVote);
         return Some(if has_timed_out {
-            phrase!(raft_rules::TimesOutAndAsks, node, term = next)
+            remark!(TimesOutAndAsks, node, term = next)
         } else {
-            phrase!(raft_rules::AsksFirst, node, term = next)
+            remark!(AsksFirst, node, term = next)
         });
     }
     let has_lost_leader =
         walk.before.leader.is_some() && walk.after.leader.is_none() && term == walk.before.term;
     if has_lost_leader && walk.after.has_consul() && !walk.after.configuration.is_voter(node) {
-        return Some(consul::does_not_stand(node));
+        return Some(remark!(ConsulDoesNotStand, node));
     }
     (has_timed_out && !walk.is_paper()).then(|| {
-        walk.departs(raft_rules::note_unapplied_change());
-        raft_rules::cannot_campaign(node)
+        walk.departs(Remark::NoteUnappliedChange);
+        remark!(CannotCampaign, node)
     })
 }

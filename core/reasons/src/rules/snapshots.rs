@@ -2,10 +2,9 @@
 
 use glassraft_world::{Packet, Ruling};
 
-use crate::texts::{Phrase, phrase, raft_rules, whole_paper};
-
 use super::follower::concede;
 use super::reasoning::{Walk, change, compare};
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 
 fn saved(walk: &Walk<'_>) -> Option<String> {
@@ -25,13 +24,13 @@ fn shortened(walk: &Walk<'_>) -> Option<String> {
 }
 
 /// Explains a crash between saving a snapshot and shortening the log, or a start from a snapshot.
-pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Remark> {
     let node = walk.node;
     let after = walk.after;
     let index = walk.after.snapshot_index;
     if walk.has_ruled(Ruling::SnapshotInterrupted) {
         walk.decide(Rule::SaveSnapshot, saved(walk));
-        return Some(phrase!(whole_paper::Interrupted, node, index));
+        return Some(remark!(PaperInterrupted, node, index));
     }
     let starts = walk.before.role().is_none() && after.role().is_some();
     if !walk.is_paper() || !starts || index == 0 {
@@ -47,13 +46,13 @@ pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
         state.into_iter().chain(shortened(walk)).chain(lost),
     );
     Some(match shortened(walk) {
-        Some(_) => phrase!(whole_paper::Recovers, node, index),
-        None => phrase!(whole_paper::Starts, node, index),
+        Some(_) => remark!(PaperRecovers, node, index),
+        None => remark!(PaperStarts, node, index),
     })
 }
 
 /// An InstallSnapshot whose term is not earlier than the node's.
-pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     walk.step.reply()?;
     concede(walk, packet);
     let node = walk.node;
@@ -69,7 +68,7 @@ pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
             ("commitIndex", before.commit)
         };
         walk.decide(Rule::KnownSnapshot, [compare(included, known)]);
-        return Some(phrase!(whole_paper::Ignores, node, index));
+        return Some(remark!(PaperIgnores, node, index));
     }
     walk.pass(Rule::SaveSnapshot, saved(walk));
     let compared = match before.term_at(index) {
@@ -85,15 +84,15 @@ pub(super) fn install(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
             Rule::KeepLog,
             [compared].into_iter().chain(shortened(walk)).chain(applied),
         );
-        return Some(phrase!(whole_paper::Keeps, node, index, term));
+        return Some(remark!(PaperKeeps, node, index, term));
     }
     walk.pass(Rule::KeepLog, [compared]);
     walk.decide(Rule::Install, applied);
-    Some(phrase!(raft_rules::Installs, node, from, index, term))
+    Some(remark!(Installs, node, from, index, term))
 }
 
 /// A snapshot of the node's own. `outcome` is the sentence about the rest of the step, which matters more.
-pub(super) fn take(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phrase> {
+pub(super) fn take(walk: &mut Walk<'_>, outcome: Option<Remark>) -> Option<Remark> {
     if !walk.has_ruled(Ruling::SnapshotTaken) {
         return outcome;
     }
@@ -106,6 +105,6 @@ pub(super) fn take(walk: &mut Walk<'_>, outcome: Option<Phrase>) -> Option<Phras
         let node = walk.node;
         let index = walk.after.snapshot_index;
         let first = walk.after.first_index;
-        Some(phrase!(raft_rules::Compacts, node, index, first))
+        Some(remark!(Compacts, node, index, first))
     })
 }

@@ -4,21 +4,19 @@ use glassraft_base::Role;
 use glassraft_raft::configuration_of;
 use glassraft_world::Ruling;
 
-use crate::model::members_label;
-use crate::texts::{Phrase, phrase, whole_paper};
-
 use super::reasoning::Walk;
+use super::remark::{Remark, remark};
 use super::rule::Rule;
 use super::state::configurations;
 
 /// What the step has done to the configuration; `None` if nothing, or if the rest of the step matters more.
-pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
+pub(super) fn change(walk: &mut Walk<'_>) -> Option<Remark> {
     let node = walk.node;
     let used = &walk.after.configuration;
     let values = configurations(walk.after);
     if walk.has_ruled(Ruling::Resigned) {
         walk.decide(Rule::Removed, values);
-        return Some(whole_paper::resigns(node));
+        return Some(remark!(PaperResigns, node));
     }
     if !walk.after.configures_on_append() || walk.before.configuration == *used {
         return None;
@@ -36,10 +34,10 @@ pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
         walk.pass(Rule::Latest, values);
         return None;
     }
-    let members = members_label(used);
+    let members = used.clone();
     if walk.has_ruled(Ruling::JointCommitted) {
         walk.decide(Rule::LeaveJoint, values);
-        return Some(phrase!(whole_paper::Completes, node, members));
+        return Some(remark!(PaperCompletes, node, members));
     }
     if walk.after.role() == Some(Role::Leader) {
         walk.pass(Rule::OneChange, []);
@@ -50,5 +48,5 @@ pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
         _ => Rule::Latest,
     };
     walk.decide(rule, values);
-    Some(phrase!(whole_paper::Switches, node, members))
+    Some(remark!(PaperSwitches, node, members))
 }

@@ -29,10 +29,12 @@
 
 mod analysis;
 mod answer;
+mod call;
 mod commit_need;
 mod electability;
 mod entry_id;
 mod forecast;
+mod forecaster;
 mod goals;
 mod history;
 mod leadership;
@@ -50,14 +52,12 @@ mod tally;
 mod text;
 
 pub use answer::{Answer, Aside, Claim, Mark, NodeReason, Part, Status};
+pub use call::is_timeout;
 pub use commit_need::{CommitNeed, commit_need};
 pub use electability::{has_electable_node, is_outdated};
 pub use entry_id::is_left_behind;
-pub use forecast::{
-    Ending, Forecast, Forecaster, MAX_FORECAST_EVENTS, MAX_FORECAST_US, Repair, RepairKind,
-    forecast,
-};
-pub use goals::request::is_timeout;
+pub use forecast::{Ending, Forecast, Repair, RepairKind};
+pub use forecaster::{Forecaster, MAX_FORECAST_EVENTS, MAX_FORECAST_US, forecast};
 pub use goals::{have_same_timeouts, why};
 pub use history::{MAX_LOOK_BACK, milestones};
 pub use leadership::working_in;

@@ -9,7 +9,7 @@ use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{EventKind, ProgramEvent};
 
 use crate::answer::{Answer, Claim, Status};
-use crate::goals::request::Call;
+use crate::call::Call;
 use crate::goals::{recently_deleted, why};
 use crate::leadership::working;
 use crate::question::{Moment, Question};

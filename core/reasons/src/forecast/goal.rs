@@ -6,8 +6,8 @@ use glassraft_raft::has_majority;
 use glassraft_run::NodeState;
 use glassraft_world::{EventId, EventKind, NodeEvent, SystemKind};
 
+use crate::call::{Call, Reply};
 use crate::entry_id::EntryId;
-use crate::goals::request::{Call, Reply};
 use crate::leadership::working;
 use crate::question::Moment;
 
@@ -72,7 +72,7 @@ pub enum Ending {
 
 /// How much an ending is worth to whoever has asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Merit {
+pub(crate) enum Merit {
     /// The copy has reached no end.
     None,
     Failed,
@@ -82,7 +82,7 @@ pub(super) enum Merit {
 }
 
 impl Ending {
-    pub(super) fn merit(self) -> Merit {
+    pub(crate) fn merit(self) -> Merit {
         match self {
             Self::Lost(_) | Self::Error | Self::NoAnswer | Self::LostUnanswered => Merit::Failed,
             Self::CommittedUnanswered => Merit::Unconfirmed,
@@ -95,14 +95,14 @@ impl Ending {
         self.merit() == Merit::Reached
     }
 
-    pub(super) fn is_loss(self) -> bool {
+    pub(crate) fn is_loss(self) -> bool {
         matches!(self, Self::Lost(_) | Self::LostUnanswered)
     }
 }
 
 /// Follows a goal through the steps of a copy.
 #[derive(Clone)]
-pub(super) struct Watch {
+pub(crate) struct Watch {
     goal: Goal,
     /// The first event that has not been read.
     next: EventId,
@@ -113,7 +113,7 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    pub(super) fn new(goal: Goal, events: u64) -> Self {
+    pub(crate) fn new(goal: Goal, events: u64) -> Self {
         Self {
             goal,
             next: EventId(events),
@@ -123,7 +123,7 @@ impl Watch {
     }
 
     /// Looks at the end of a step.
-    pub(super) fn observe(&mut self, moment: Moment<'_>) -> Option<Ending> {
+    pub(crate) fn observe(&mut self, moment: Moment<'_>) -> Option<Ending> {
         let since = std::mem::replace(&mut self.next, EventId(moment.frame.events));
         let mut events = moment.since(since).map(|(_, event)| event);
         match &self.goal {
@@ -190,13 +190,13 @@ impl Watch {
     }
 
     /// Looks at a copy that has reached its limit.
-    pub(super) fn conclude(&mut self, moment: Moment<'_>) -> Option<Ending> {
+    pub(crate) fn conclude(&mut self, moment: Moment<'_>) -> Option<Ending> {
         let last = self.observe(moment);
         last.or(self.abandoned.map(|_| Ending::NoAnswer))
     }
 
     /// When the goal ended, given that this has become certain `now`.
-    pub(super) fn end_time(&self, now: Micros) -> Micros {
+    pub(crate) fn end_time(&self, now: Micros) -> Micros {
         self.leader.map_or(now, |(.., since)| since)
     }
 

@@ -4,7 +4,6 @@ use glassraft_base::NodeId;
 use glassraft_run::{Frame, Run};
 use glassraft_world::Action;
 
-use crate::answer::Answer;
 use crate::obstacle::{Obstacle, all_obstacles};
 use crate::question::Moment;
 
@@ -29,10 +28,13 @@ pub enum RepairKind {
     Links,
     /// All messages that the user holds are released.
     Release,
+    /// The node's disk gets room and its usual speed.
     Disk(NodeId),
     /// The node gets its usual clock and election timeouts.
     Timing(NodeId),
+    /// A node that is down starts again.
     Restart(NodeId),
+    /// A paused node goes on.
     Resume(NodeId),
     /// A member that has been added starts for the first time.
     Start(NodeId),
@@ -43,21 +45,23 @@ pub enum RepairKind {
 }
 
 impl Repair {
-    pub(super) fn is_possible_in(&self, run: &Run) -> bool {
+    pub(crate) fn is_possible_in(&self, run: &Run) -> bool {
         self.actions.iter().all(|action| run.check(action).is_ok())
     }
 }
 
 /// The actions of some repairs. A node starts last, so that it finds its disk and its links in order.
-pub(super) fn actions(repairs: &[Repair]) -> Vec<Action> {
+pub(crate) fn actions(repairs: &[Repair]) -> Vec<Action> {
     let mut all = Vec::from_iter(repairs.iter().flat_map(|own| own.actions.clone()));
     all.sort_by_key(|action| matches!(action, Action::Restart { .. } | Action::Resume { .. }));
     all
 }
 
-/// A repair for each obstacle in the cluster, beginning with the lasting ones that an answer mentions.
-pub(super) fn possible(moment: Moment<'_>, answer: &Answer) -> Vec<Repair> {
-    let mentioned = answer.nodes.iter().flat_map(|own| own.obstacles.clone());
+/// A repair for each obstacle in the cluster, beginning with the lasting ones of those that an answer has `mentioned`.
+pub(crate) fn possible(
+    moment: Moment<'_>,
+    mentioned: impl Iterator<Item = Obstacle>,
+) -> Vec<Repair> {
     let mut obstacles = Vec::from_iter(mentioned);
     obstacles.sort_by_key(|obstacle| !obstacle.is_lasting());
     obstacles.extend(all_obstacles(moment));

@@ -8,7 +8,7 @@ mod deletion;
 mod election;
 mod entry;
 mod key_history;
-pub(crate) mod request;
+mod request;
 mod sentinel;
 mod timing;
 mod vacancy;

@@ -67,6 +67,7 @@ impl<Text> Reasoning<Text> {
         }
     }
 
+    /// The check of a rule, if the node has made it.
     #[must_use]
     pub fn check(&self, rule: Rule) -> Option<&Check> {
         self.checks.iter().find(|check| check.rule == rule)

@@ -3,7 +3,7 @@
 use glassraft_base::etcd_api::{Request, Response};
 use glassraft_base::{NodeId, Role};
 use glassraft_reasons::{
-    Answer, Aside, Candidacy, Claim, Part, Question, Reason, RedisReason, Refusal,
+    Answer, Aside, Candidacy, Claim, NodeReason, Part, Question, Reason, RedisReason, Refusal,
 };
 use glassraft_run::Run;
 use glassraft_world::raft_log::Subject;
@@ -133,15 +133,13 @@ impl Past<'_> {
         };
         let mut all = Vec::new();
         for event in self.events() {
-            match &event.kind {
-                EventKind::Node {
-                    event: NodeEvent::Applied { index, changes },
-                    ..
-                } => {
-                    let own = changes.iter().filter(|it| it.kv.key == key);
-                    all.extend(own.map(|it| (*index, (!it.deleted).then(|| it.kv.value.to_vec()))));
-                }
-                _ => {}
+            if let EventKind::Node {
+                event: NodeEvent::Applied { index, changes },
+                ..
+            } = &event.kind
+            {
+                let own = changes.iter().filter(|it| it.kv.key == key);
+                all.extend(own.map(|it| (*index, (!it.deleted).then(|| it.kv.value.to_vec()))));
             }
         }
         let applied = self.run.frame().nodes[node.index()].applied_index();
@@ -392,7 +390,7 @@ impl Past<'_> {
         };
         // These quote the system's own error.
         let is_quoted = matches!(self.answer.reason, Reason::Error(..));
-        let labels = self.answer.nodes.iter().map(|own| own.label());
+        let labels = self.answer.nodes.iter().map(NodeReason::label);
         let mut words = self
             .answer
             .sentences()

@@ -52,7 +52,7 @@ impl State {
     /// Every third state follows a soak. The others begin with a healthy cluster, as in a class.
     pub(super) fn random(system: SystemKind, seed: u64) -> Self {
         let mut random = Pcg32::new(seed, 0);
-        let mut console = if seed % 3 == 0 {
+        let mut console = if seed.is_multiple_of(3) {
             let options = SoakOptions::of_system(system, random.gen_range(500..3_000));
             let mut soaked =
                 BlockingConsole::with_run(Run::replay(&soak(seed, options).recording).unwrap());

@@ -5,10 +5,10 @@ use glassraft_base::etcd_api::lock_name;
 use glassraft_run::Told;
 use glassraft_world::{EventId, EventKind, Milestone, SystemKind};
 
-use super::call::{Call, End, Kind, Reply};
 use super::waiting;
 use crate::analysis::Analysis;
 use crate::answer::{Aside, Claim, NodeReason, Part, Status};
+use crate::call::{Call, End, Kind, Reply};
 use crate::forecast::Goal;
 use crate::goals::entry;
 use crate::history::changes_faults;

@@ -1,18 +1,15 @@
 //! Why a client is waiting, or why it got its answer.
 
 mod answered;
-mod call;
 mod confirmation;
 mod paper_raft;
 mod waiting;
-
-pub use call::is_timeout;
-pub(crate) use call::{Call, Reply};
 
 use glassraft_base::RequestId;
 
 use crate::analysis::Analysis;
 use crate::answer::Claim;
+use crate::call::Call;
 use crate::forecast::Goal;
 use crate::question::{Moment, UnknownSubject};
 use crate::reason::Unknown;

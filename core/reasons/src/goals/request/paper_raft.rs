@@ -2,10 +2,10 @@
 
 use glassraft_run::NodeFrame;
 
-use super::call::{Call, Kind};
 use super::confirmation::confirmation;
 use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Part, Status};
+use crate::call::{Call, Kind};
 use crate::goals::entry;
 use crate::goals::{commit, contact};
 use crate::leadership;

@@ -4,11 +4,11 @@ use glassraft_base::Role;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::call::{Call, Kind};
 use super::confirmation::confirmation;
 use super::paper_raft;
 use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Part, Status};
+use crate::call::{Call, Kind};
 use crate::entry_id::EntryId;
 use crate::goals::contact;
 use crate::goals::entry;

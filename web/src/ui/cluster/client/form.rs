@@ -86,7 +86,8 @@ fn delete_button(offer: &Offer) -> Html {
         |line| format!("{}: {line}", offer.label),
     );
     html! {
-        <Button test_id={name} {name} {title} icon={LuTrash2} is_icon_only=true is_idle={offer.line.is_none()} label={offer.label.clone()} />
+        <Button test_id={name} {name} {title} icon={LuTrash2} is_icon_only=true is_idle={offer.line.is_none()}
+            label={offer.label.clone()} />
     }
 }
 

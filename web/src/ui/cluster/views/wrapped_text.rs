@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::texts::unbreakable;
 use crate::ui::shared::widgets::px;
 
-use super::text_width::{bold_em, text_em};
+use super::text_width::bold_em;
 
 /// The distance between two lines, in em.
 pub(super) const LEADING: f64 = 1.2;

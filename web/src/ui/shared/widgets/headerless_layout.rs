@@ -25,7 +25,8 @@ pub(crate) fn Alone(props: &AloneProps) -> Html {
             <h1 class="unseen">{ header::name() }</h1>
             { props.children.clone() }
             if is_presenting {
-                <Button test_id="stop-presenting" class="leave" weight={Weight::Quiet} icon={LuX} is_icon_only=true label={stop} {onclick} />
+                <Button test_id="stop-presenting" class="leave" weight={Weight::Quiet} icon={LuX} is_icon_only=true
+                    label={stop} {onclick} />
             }
         </main>
     }

@@ -19,17 +19,17 @@ use crate::question::Moment;
 /// A request to etcd, or the latest command of a client program.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Call {
-    pub(super) id: RequestId,
+    pub(crate) id: RequestId,
     start: EventId,
     /// The node that has the request, or beside which the program runs.
-    pub(super) node: NodeId,
-    pub(super) kind: Kind,
-    pub(super) end: Option<End>,
+    pub(crate) node: NodeId,
+    pub(crate) kind: Kind,
+    pub(crate) end: Option<End>,
 }
 
 /// How a request is served.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     /// The request becomes an entry with this subject.
     Logged(Subject),
     /// A leader has to confirm that it still leads.
@@ -42,9 +42,9 @@ pub(super) enum Kind {
 
 /// How a request has ended.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct End {
-    pub(super) event: EventId,
-    pub(super) reply: Reply,
+pub(crate) struct End {
+    pub(crate) event: EventId,
+    pub(crate) reply: Reply,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -110,7 +110,7 @@ impl Call {
         self.end.is_none()
     }
 
-    pub(super) fn start(&self) -> EventId {
+    pub(crate) fn start(&self) -> EventId {
         self.start
     }
 
@@ -139,7 +139,7 @@ impl Call {
     }
 
     /// The key and the value that the request writes.
-    pub(super) fn write(&self) -> Option<(&[u8], &[u8])> {
+    pub(crate) fn write(&self) -> Option<(&[u8], &[u8])> {
         match &self.kind {
             Kind::Logged(subject) => subject.written_key().zip(subject.value()),
             _ => None,
@@ -147,7 +147,7 @@ impl Call {
     }
 
     /// The events since the request began.
-    pub(super) fn events<'a>(
+    pub(crate) fn events<'a>(
         &self,
         moment: Moment<'a>,
     ) -> impl DoubleEndedIterator<Item = (EventId, &'a Event)> + use<'a> {
@@ -179,7 +179,7 @@ impl Call {
     }
 
     /// The event in which the request was lost on its way from its node to the leader, if it was.
-    pub(super) fn lost_forward(&self, moment: Moment<'_>) -> Option<EventId> {
+    pub(crate) fn lost_forward(&self, moment: Moment<'_>) -> Option<EventId> {
         let forwards = self.events(moment).filter(|(id, event)| {
             matches!(event.kind, EventKind::Sent { packet, .. }
                 if packet.kind == MessageKind::Proposal && packet.from == self.node)

@@ -186,6 +186,10 @@ fn a_removed_member_is_neither_counted_nor_sent_to() -> Result<()> {
             "the form to return to the leader",
             "document.querySelector('[data-testid=ask-node]').value === '0'",
         )?;
-        page.wait_for_attribute("try-put", "aria-disabled", "false")
+        page.wait_for(
+            "a write to be possible",
+            "document.querySelector('[data-testid=try-put]').ariaDisabled === null",
+        )
+        .map(drop)
     })
 }

@@ -89,7 +89,10 @@ fn a_late_forecast_leaves_the_reason_in_its_place() -> Result<()> {
         let follower = leader.id % 9 + 1;
         page.click(&format!("node-{follower}"))?;
         page.wait_until_crashed(follower, true)?;
-        ensure!(page.command(leader.id, "etcdctl put x 1")?.exit == 0);
+        // With two faults, the search needs several copies, and so more than one frame.
+        for line in [&format!("cut n{follower}"), "etcdctl put x 1", "sleep 0.5"] {
+            ensure!(page.command(leader.id, line)?.exit == 0);
+        }
         page.close_drawer()?;
         page.click("why")?;
         page.click("why-1")?;
@@ -107,7 +110,7 @@ fn a_late_forecast_leaves_the_reason_in_its_place() -> Result<()> {
         let before = page.session().eval(places)?;
         wait_for_answer(
             page,
-            &format!("If you restarted n{follower} now, n{follower} would catch up."),
+            &format!("and healed the network now, n{follower} would catch up."),
         )?;
         ensure!(
             page.session().eval(places)? == before,

@@ -100,6 +100,8 @@ pub enum Claim {
     /// This server of Redis has another value than the primary, and is not merely behind it.
     Differs(NodeId),
 
+    /// This server of Redis has acknowledged the write of this key and value, and no longer has it.
+    Erased(NodeId, Bytes, Bytes),
     /// A client has no response yet.
     Waits,
     /// A write has been acknowledged to its client.
@@ -144,8 +146,6 @@ pub enum Aside {
     WriteCommitted,
     /// The client has given up, and a conflicting entry is committed.
     WriteLost,
-    /// The server of Redis that executed the write has since copied all data from this primary, and no longer has the value.
-    Resynchronised(NodeId, NodeId),
 }
 
 /// What one node contributes to an answer.

@@ -17,11 +17,7 @@ pub(crate) fn restricted_to(system: SystemKind, mut found: Analysis) -> Analysis
     found.aside = found.aside.filter(|aside| {
         matches!(
             aside,
-            Aside::Replaces(_)
-                | Aside::Stale
-                | Aside::WriteCommitted
-                | Aside::WriteLost
-                | Aside::Resynchronised(..)
+            Aside::Replaces(_) | Aside::Stale | Aside::WriteCommitted | Aside::WriteLost
         )
     });
     found.nodes.retain(|own| {

@@ -239,6 +239,8 @@ pub enum RedisReason {
     NotCopied(NodeId),
     /// None of the writes that the server has executed since it started is of the key.
     Unwritten,
+    /// The server has replaced its data with that of this later primary, which never had the write.
+    Resynchronised(NodeId),
     /// A primary does not wait for its replicas.
     Asynchronous,
 }
@@ -263,8 +265,10 @@ pub enum Unknown {
 /// Why a leader stood for election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Candidacy {
-    /// No other node stood before it in its term.
+    /// No other node has stood before it since the previous leader was elected.
     TimedOutFirst,
+    /// An election had no winner, and no other node stood before it in the next term.
+    FirstAfterFailure,
     /// The leader was the first in its term, and its clock runs fast.
     FastClock,
     /// This former leader told it to.

@@ -11,7 +11,7 @@ use crate::answer::{NodeReason, Part, Status};
 use crate::entry_id::EntryId;
 use crate::obstacle::{Obstacle, absence, held_between, round_trip};
 use crate::question::Moment;
-use crate::quorum::{is_open, shortfall};
+use crate::quorum::{is_open, minority_around, shortfall};
 use crate::reason::{Reason, Unknown};
 use crate::tally::Tally;
 
@@ -59,6 +59,9 @@ impl<'a> Acknowledgements<'a> {
         if let Some(paused) = absence(self.leader) {
             return Some(Reason::Obstacle(paused));
         }
+        if let Some(side) = self.minority() {
+            return Some(Reason::WithoutQuorum(leader, side));
+        }
         if self.moment.system() == SystemKind::ZooKeeper {
             return Some(Reason::AwaitsQuorum(leader));
         }
@@ -74,6 +77,17 @@ impl<'a> Acknowledgements<'a> {
             acknowledged,
             of_old_voters: new_voters.count >= new_voters.majority(),
         })
+    }
+
+    /// The voters on the leader's side, if broken links keep a majority from it, and those beyond have not acknowledged the entry before.
+    fn minority(&self) -> Option<Tally> {
+        let (frame, leader) = (self.moment.frame, self.leader);
+        let is_linked =
+            |voter| is_open(frame, leader.node, voter) && is_open(frame, voter, leader.node);
+        shortfall(&leader.configuration, |voter| {
+            is_linked(voter) || self.has_acknowledged(voter)
+        })?;
+        minority_around(frame, leader)
     }
 
     /// Whether the leader knows that a voter has the entry on its disk. No frame shows that of ZooKeeper, so there the disk has to do.

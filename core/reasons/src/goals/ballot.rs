@@ -162,6 +162,7 @@ fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Node
         Some(vote) if voter.term == term && vote == candidate.node => Part::VoteUnderWay,
         Some(vote) if voter.term == term && vote == node => Part::StandsItself,
         Some(vote) if voter.term == term => Part::VotedForRival(vote),
+        _ if setback == Some(Part::Ignored) => Part::Ignored,
         _ if !accepts(moment.frame, node, candidate) => Part::LogAhead,
         _ => setback.unwrap_or(Part::NotAskedYet),
     };

@@ -3,10 +3,11 @@
 use bytes::Bytes;
 use glassraft_base::{NodeId, Role};
 use glassraft_run::NodeFrame;
-use glassraft_world::Milestone;
+use glassraft_world::{EventKind, Milestone, NodeEvent};
 
 use crate::analysis::Analysis;
 use crate::answer::{Claim, NodeReason, Part, Status};
+use crate::call::Call;
 use crate::forecast::Goal;
 use crate::obstacle::{absence, round_trip};
 use crate::question::Moment;
@@ -167,6 +168,51 @@ pub(super) fn of_difference(
     };
     let found = Analysis::open(reason, [NodeReason::unless(obstacles, node.node, part)]);
     (claim(node.node), found.towards(goal))
+}
+
+/// Finds that the server which has acknowledged a write has since replaced its data with that of a primary that never had the value.
+pub(super) fn of_lost_write(moment: Moment<'_>, call: &Call) -> Option<(Claim, Analysis)> {
+    let (key, value) = call.write()?;
+    let (copied, primary) = moment
+        .milestones()
+        .find_map(|(id, node, reached)| match reached {
+            Milestone::FullyResynchronised(primary) if node == call.node && id > call.start() => {
+                Some((id, primary))
+            }
+            _ => None,
+        })?;
+    let name = str::from_utf8(key).ok()?;
+    let had_value = |wanted: NodeId| {
+        let later = call.events(moment).take_while(|(id, _)| *id < copied);
+        Vec::from_iter(later.filter_map(|(_, event)| {
+            match &event.kind {
+                EventKind::Node {
+                    node,
+                    event: NodeEvent::Updated(data),
+                } if *node == wanted => Some(
+                    data.value(name)
+                        .is_some_and(|held| held.as_bytes() == value),
+                ),
+                _ => None,
+            }
+        }))
+    };
+    let is_gone = moment.node(call.node)?.held(key).as_deref() != Some(value);
+    if !is_gone || !had_value(call.node).contains(&true) || had_value(primary).contains(&true) {
+        return None;
+    }
+    let claim = Claim::Erased(
+        call.node,
+        Bytes::copy_from_slice(key),
+        Bytes::copy_from_slice(value),
+    );
+    let found = known(Status::Failed, Some(RedisReason::Resynchronised(primary)));
+    Some((
+        claim,
+        found
+            .with_nodes([NodeReason::new(call.node, Part::DeletedEntry)])
+            .caused_by(Some(copied)),
+    ))
 }
 
 fn known(status: Status, reason: Option<RedisReason>) -> Analysis {

@@ -143,15 +143,38 @@ fn candidacy(moment: Moment<'_>, leader: &NodeFrame) -> Candidacy {
     }
     // The leader was first if no node has stood or asked for pre-votes since the previous leader was elected.
     let earlier = moment.reports().rev().skip_while(|(id, ..)| *id >= stood);
-    let mut roles = earlier.filter_map(|(_, node, report)| match report {
-        NodeEvent::Became { role, .. } if *role != Role::Follower => Some((node, *role)),
+    let mut roles = earlier.filter_map(|(_, node, report)| match *report {
+        NodeEvent::Became { role, term, .. } if role != Role::Follower => Some((node, role, term)),
         _ => None,
     });
-    let previous = roles.find(|(node, role)| *node != leader.node || *role == Role::Leader);
-    let was_first = previous.is_none_or(|(_, role)| role == Role::Leader);
+    let previous = roles.find(|(node, role, _)| *node != leader.node || *role == Role::Leader);
+    if has_timed_out
+        && previous.is_some_and(|(_, role, term)| role == Role::Candidate && term < leader.term)
+        && was_first_in_term(moment, leader, stood)
+    {
+        return Candidacy::FirstAfterFailure;
+    }
+    let was_first = previous.is_none_or(|(_, role, _)| role == Role::Leader);
     match (has_timed_out && was_first, leader.machine.clock_ppm > 0) {
         (true, true) => Candidacy::FastClock,
         (true, false) => Candidacy::TimedOutFirst,
         (false, _) => Candidacy::Other,
     }
+}
+
+/// Whether the term before a leader's had no winner, and no other node stood in the leader's term before the event `stood`.
+fn was_first_in_term(moment: Moment<'_>, leader: &NodeFrame, stood: EventId) -> bool {
+    !moment.reports().any(|(id, _, report)| match *report {
+        NodeEvent::Became {
+            role: Role::Leader,
+            term,
+            ..
+        } => term + 1 == leader.term,
+        NodeEvent::Became {
+            role: Role::Candidate,
+            term,
+            ..
+        } => term == leader.term && id < stood,
+        _ => false,
+    })
 }

@@ -34,10 +34,5 @@ pub(super) fn aside(aside: &Aside) -> Wording {
         }
         Aside::WriteCommitted => wording!("Its write is committed all the same."),
         Aside::WriteLost => wording!("Its write will never be committed."),
-        Aside::Resynchronised(node, primary) => wording!(
-            "Since then, {node} has replaced its data with that of {primary}, which does not have this value.",
-            node = node,
-            primary = primary
-        ),
     }
 }

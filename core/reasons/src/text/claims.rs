@@ -39,7 +39,7 @@ pub(super) fn question(claim: &Claim) -> Wording {
             "Why is the old entry {index} not committed?",
             index = *index
         ),
-        Claim::Deleted(_, Some((key, value))) => {
+        Claim::Deleted(_, Some((key, value))) | Claim::Erased(_, key, value) => {
             wording!("Why is {write} gone?", write = write(key, value))
         }
         Claim::Deleted(index, None) => {
@@ -115,6 +115,11 @@ pub(super) fn claim(claim: &Claim) -> Wording {
         Claim::Unchanged(key) => wording!("{key} has not changed", key = shown(key)),
         Claim::Behind(node) => wording!("The catalog of {node} is behind", node = *node),
         Claim::Differs(node) => wording!("The value at {node} differs", node = *node),
+        Claim::Erased(node, key, value) => wording!(
+            "{node} has lost {write}",
+            node = *node,
+            write = write(key, value)
+        ),
         Claim::Waits => wording!("The client is waiting"),
         Claim::GotOk => wording!("The client got OK"),
         Claim::GotValue(Some(value)) => wording!("The client read {value}", value = shown(value)),

@@ -407,6 +407,10 @@ fn elected(candidacy: Candidacy, voters: &[NodeId]) -> Wording {
             "it timed out first, and {voters} voted for it, which made a majority with its own vote",
             voters = voters
         ),
+        Candidacy::FirstAfterFailure => wording!(
+            "it timed out first after an election without a winner, and {voters} voted for it",
+            voters = voters
+        ),
         Candidacy::FastClock => wording!(
             "its fast clock made it time out first, and {voters} voted for it, which made a majority with its own vote",
             voters = voters

@@ -45,6 +45,10 @@ pub(super) fn clause(reason: RedisReason) -> Wording {
             primary = primary
         ),
         RedisReason::Unwritten => wording!("none of the writes in its data has set that key"),
+        RedisReason::Resynchronised(primary) => wording!(
+            "Redis does not wait for its replicas, and the new primary {primary} never got that write",
+            primary = primary
+        ),
         RedisReason::Asynchronous => {
             wording!("a primary of Redis answers at once, without waiting for its replicas")
         }

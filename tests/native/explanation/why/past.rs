@@ -282,7 +282,7 @@ impl Past<'_> {
             _ => None,
         });
         match candidacy {
-            Candidacy::TimedOutFirst | Candidacy::FastClock => first == Some(leader) || self.run.frame().has_broken_assumptions(),
+            Candidacy::TimedOutFirst | Candidacy::FirstAfterFailure | Candidacy::FastClock => first == Some(leader) || self.run.frame().has_broken_assumptions(),
             Candidacy::HandedOver(former) => self.events().any(|event| {
                 matches!(event.kind, EventKind::Delivered { packet, .. } if packet.kind == MessageKind::TimeoutNow && packet.from == former)
             }),
@@ -323,6 +323,9 @@ impl Past<'_> {
             RedisReason::Promoting(sentinel, replica) => {
                 self.has_reached(sentinel, Milestone::ReplicaSelected(replica))
             }
+            RedisReason::Resynchronised(primary) => {
+                matches!(self.answer.claim, Claim::Erased(node, ..) if self.has_reached(node, Milestone::FullyResynchronised(primary)))
+            }
             RedisReason::Replaced(primary) => self.has_reached(primary, Milestone::Promoted),
             _ => true,
         }
@@ -346,9 +349,6 @@ impl Past<'_> {
                 self.changes()
                     .get(1)
                     .is_some_and(|(previous, value)| *previous == index && value.is_some())
-            }
-            Aside::Resynchronised(node, primary) => {
-                self.has_reached(node, Milestone::FullyResynchronised(primary))
             }
             _ => true,
         }

@@ -3,20 +3,21 @@
 use bytes::Bytes;
 use glassraft_base::etcd_api::lock_name;
 use glassraft_run::Told;
-use glassraft_world::{EventId, EventKind, Milestone, SystemKind};
+use glassraft_world::{EventId, EventKind, SystemKind};
 
 use super::waiting;
 use crate::analysis::Analysis;
 use crate::answer::{Aside, Claim, NodeReason, Part, Status};
 use crate::call::{Call, End, Kind, Reply};
 use crate::forecast::Goal;
-use crate::goals::entry;
+use crate::goals::{entry, sentinel};
 use crate::history::changes_faults;
 use crate::question::Moment;
 use crate::reason::{Reason, RedisReason, Unknown};
 
 pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Analysis) {
     let claim = match &end.reply {
+        Reply::Ok if let Some(found) = sentinel::of_lost_write(moment, call) => return found,
         Reply::Ok => Claim::GotOk,
         Reply::Value(value) => Claim::GotValue(value.clone()),
         Reply::PastValue(value, revision) => {
@@ -58,29 +59,6 @@ fn queue_of(moment: Moment<'_>, key: &[u8]) -> Option<Bytes> {
         .then(|| Bytes::copy_from_slice(name))
 }
 
-/// Finds that the server of Redis which executed a write has since taken all its data from another, and with it another value.
-fn resynchronisation(moment: Moment<'_>, call: &Call, end: &End) -> Option<Aside> {
-    let (key, value) = call.write()?;
-    let (.., reached) = moment.milestones().rfind(|(id, node, reached)| {
-        *id > end.event
-            && *node == call.node
-            && matches!(reached, Milestone::FullyResynchronised(_))
-    })?;
-    let lacks_value = |node| {
-        moment
-            .node(node)
-            .is_some_and(|own| own.held(key).as_deref() != Some(value))
-    };
-    match reached {
-        Milestone::FullyResynchronised(primary)
-            if lacks_value(primary) && lacks_value(call.node) =>
-        {
-            Some(Aside::Resynchronised(call.node, primary))
-        }
-        _ => None,
-    }
-}
-
 fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
     let reached = |reason| Analysis::new(Status::Reached, reason);
     let answered = [NodeReason::new(call.node, Part::Answered)];
@@ -90,9 +68,7 @@ fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
             .with_nodes(answered),
         (Kind::ConfirmedRead, _) => reached(Reason::ConfirmedRead),
         (Kind::Logged(_), _) if moment.system() == SystemKind::Redis => {
-            reached(Reason::Redis(RedisReason::Asynchronous))
-                .with_aside(resynchronisation(moment, call, end))
-                .with_nodes(answered)
+            reached(Reason::Redis(RedisReason::Asynchronous)).with_nodes(answered)
         }
         (Kind::Logged(_), Some(own)) if own.is_committed(moment) => {
             let reason = match end.reply {

@@ -93,12 +93,16 @@ impl Fit {
         };
         lines.label = match self.detail {
             Detail::OnlySigns => wrap(words::why::sign(reason), width_em),
-            _ => balanced(&words::why::label(reason), width_em),
+            _ => balanced(
+                words::why::sign(reason),
+                &texts::told(&reason.label()),
+                width_em,
+            ),
         };
         if let Some(note) = reason.note()
             && self.detail == Detail::Everything
         {
-            lines.note = balanced(&texts::told(&note), width_em);
+            lines.note = balanced("", &texts::told(&note), width_em);
         }
         lines
     }
@@ -111,10 +115,11 @@ impl Fit {
     }
 }
 
-/// The lines of a text. Two lines get a similar width, so that the second is not a single digit.
-fn balanced(text: &str, width_em: f64) -> Vec<String> {
-    let lines = wrap(text, width_em);
-    match halves(text).map(|both| both.map(str::to_owned)) {
+/// The lines of a text after its sign. Two lines share its words evenly, so that the second is not a single digit.
+fn balanced(sign: &str, text: &str, width_em: f64) -> Vec<String> {
+    let signed = |part: &str| format!("{sign} {part}").trim_start().to_owned();
+    let lines = wrap(&signed(text), width_em);
+    match halves(text).map(|[first, second]| [signed(first), second.to_owned()]) {
         Some(even) if lines.len() == 2 && widest(&even) <= width_em => even.into(),
         _ => lines,
     }

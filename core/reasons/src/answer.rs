@@ -126,6 +126,8 @@ pub enum Aside {
     Heartbeats,
     /// This former leader has not heard of the later term.
     OldLeader(NodeId),
+    /// The previous leader stepped down, because it saw the higher term of this other node.
+    Deposed(NodeId, NodeId),
     /// This node has stood in the leader's term, with a log that was less up-to-date.
     OutdatedRival(NodeId),
     /// This node has stood in the leader's term.

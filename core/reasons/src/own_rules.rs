@@ -64,6 +64,7 @@ fn is_independent_of_raft(reason: &Reason) -> bool {
                 | R::ResponseUnderWay
                 | R::EntryApplied(_)
                 | R::LocalRead(_)
+                | R::NotServing(_)
                 | R::Error(..)
                 | R::CommittedTooLate(_)
                 | R::GaveUp

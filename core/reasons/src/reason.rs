@@ -204,6 +204,8 @@ pub enum Reason {
     PastRevision(i64),
     /// The node has answered from its own catalog.
     LocalRead(NodeId),
+    /// This server of ZooKeeper had no leader when the request failed, and so served no clients.
+    NotServing(NodeId),
     /// The client has been told this error.
     Error(String),
     /// The request's entry at this index was committed only after the client had given up.

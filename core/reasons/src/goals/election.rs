@@ -33,7 +33,9 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
         ),
     };
     let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
-    let (reason, cause) = match step_down(moment) {
+    let (reason, cause) = match step_down_before(moment, EventId(moment.frame.events))
+        .filter(|(event, _)| !has_stood_since(moment, *event))
+    {
         // A split vote says more than the loss of the leader that led to it.
         Some((event, why)) if !matches!(reason, Reason::SplitVote(..)) => (why, Some(event)),
         _ => (reason, None),
@@ -54,35 +56,41 @@ fn undecided(ballot: Ballot<'_>) -> Analysis {
     Analysis::new(status, ballot.progress()).with_nodes(ballot.voters)
 }
 
-/// The event in which the last leader stepped down and the reason for that, unless a node has stood since.
-fn step_down(moment: Moment<'_>) -> Option<(EventId, Reason)> {
-    let (won, leader, led_term) =
-        moment
-            .reports()
-            .rev()
-            .find_map(|(id, node, report)| match *report {
-                NodeEvent::Became {
-                    role: Role::Leader,
-                    term,
-                    ..
-                } => Some((id, node, term)),
-                _ => None,
-            })?;
-    let mut later = moment.reports().skip_while(|(id, ..)| *id <= won);
-    let (end, _, report) = later.find(|(_, node, report)| {
-        *node == leader && matches!(report, NodeEvent::Became { .. } | NodeEvent::Crashed(_))
-    })?;
-    let is_candidacy = |it: &NodeEvent| {
+fn has_stood_since(moment: Moment<'_>, event: EventId) -> bool {
+    let mut later = moment.since(event);
+    later.any(|(_, it)| {
         matches!(
-            it,
-            NodeEvent::Became {
-                role: Role::Candidate,
+            it.kind,
+            EventKind::Node {
+                event: NodeEvent::Became {
+                    role: Role::Candidate,
+                    ..
+                },
                 ..
             }
         )
-    };
-    let has_crashed = matches!(report, NodeEvent::Crashed(_));
-    if has_crashed || is_candidacy(report) || later.any(|(.., each)| is_candidacy(each)) {
+    })
+}
+
+/// The event in which the last leader that was elected before `limit` stepped down, and the reason for that.
+pub(super) fn step_down_before(moment: Moment<'_>, limit: EventId) -> Option<(EventId, Reason)> {
+    let earlier = || moment.reports().filter(|(id, ..)| *id < limit);
+    let (won, leader, led_term) = earlier()
+        .rev()
+        .find_map(|(id, node, report)| match *report {
+            NodeEvent::Became {
+                role: Role::Leader,
+                term,
+                ..
+            } => Some((id, node, term)),
+            _ => None,
+        })?;
+    let (end, _, report) = earlier().find(|(id, node, report)| {
+        *id > won
+            && *node == leader
+            && matches!(report, NodeEvent::Became { .. } | NodeEvent::Crashed(_))
+    })?;
+    if matches!(report, NodeEvent::Crashed(_)) {
         return None;
     }
     let reason = match moment.causes(end).next()?.kind {

@@ -4,6 +4,7 @@ use glassraft_base::Role;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
+use super::election::step_down_before;
 use crate::analysis::Analysis;
 use crate::answer::{Aside, NodeReason, Part, Status};
 use crate::obstacle::{of_timer, on_link, round_trip};
@@ -68,6 +69,12 @@ fn beside_leader(moment: Moment<'_>, leader: &NodeFrame, own: &NodeFrame) -> Nod
 fn aside(moment: Moment<'_>, leader: &NodeFrame, victory: Option<EventId>) -> Option<Aside> {
     if let Some(old) = moment.leaders().find(|own| own.term < leader.term) {
         return Some(Aside::OldLeader(old.node));
+    }
+    if let Some((_, Reason::Deposed(former, node))) =
+        victory.and_then(|won| step_down_before(moment, won))
+        && node != leader.node
+    {
+        return Some(Aside::Deposed(former, node));
     }
     if let Some(rival) = victory.and_then(|won| beaten_rival(moment, leader, won)) {
         return Some(rival);

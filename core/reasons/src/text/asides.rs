@@ -12,6 +12,11 @@ pub(super) fn aside(aside: &Aside) -> Wording {
             "{node} has not heard of the new term, so it still thinks it leads.",
             node = node
         ),
+        Aside::Deposed(leader, node) => wording!(
+            "Before that, the higher term of {node} had made {leader} step down.",
+            leader = leader,
+            node = node
+        ),
         Aside::OutdatedRival(node) => wording!(
             "{node} also stood, but its log was less up-to-date.",
             node = node

@@ -380,6 +380,10 @@ impl Reason {
                 "{node} answered from its own catalog, without asking any other node",
                 node = *node
             ),
+            Self::NotServing(node) => wording!(
+                "{node} had no leader, and without one, a server of ZooKeeper answers not even reads",
+                node = *node
+            ),
             Self::Error(error) => wording!(
                 "its request failed with “{error}”",
                 error = shorten(

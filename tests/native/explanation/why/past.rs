@@ -113,6 +113,25 @@ impl Past<'_> {
         last == Some(true)
     }
 
+    /// Whether a message of a node has brought a leader a later term.
+    fn has_deposed(&self, node: NodeId, leader: NodeId) -> bool {
+        let mut led = None;
+        self.events().any(|event| match event.kind {
+            EventKind::Node {
+                node: own,
+                event: NodeEvent::Became { role, term, .. },
+            } if own == leader => {
+                led = (role == Role::Leader).then_some(term);
+                false
+            }
+            EventKind::Delivered { packet, .. } => {
+                (packet.from, packet.to) == (node, leader)
+                    && led.is_some_and(|term| u64::from(packet.term) > term)
+            }
+            _ => false,
+        })
+    }
+
     fn term_of(&self, node: NodeId) -> u64 {
         self.run.frame().nodes[node.index()].term
     }
@@ -240,7 +259,9 @@ impl Past<'_> {
             }
             Reason::NewestHistory => self.has_reached(self.subject(), Milestone::Chosen),
             Reason::Redis(own) => self.of_redis(*own),
-            Reason::Deposed(leader, _) | Reason::Resigned(leader) | Reason::LeaseExpired(leader) => has_led(*leader),
+            Reason::Deposed(leader, node) => self.has_deposed(*node, *leader),
+            Reason::NotServing(node) => has_reported(*node, |it| matches!(it, NodeEvent::Became { leader: None, .. })),
+            Reason::Resigned(leader) | Reason::LeaseExpired(leader) => has_led(*leader),
             Reason::SplitVote(term, rivals) => {
                 all(rivals, &|rival| self.has_been(rival, Role::Candidate, *term))
                     && (self.run.frame().has_broken_assumptions() || !any_node(&|node| self.has_been(node, Role::Leader, *term)))
@@ -336,6 +357,7 @@ impl Past<'_> {
             Aside::OutdatedRival(rival) | Aside::OutvotedRival(rival) => {
                 self.has_been(rival, Role::Candidate, self.term_of(self.subject()))
             }
+            Aside::Deposed(former, node) => self.has_deposed(node, former),
             Aside::AlsoRefused(rival) => {
                 let voter = self.subject();
                 self.requests(rival, voter).any(|(request, loss)| {

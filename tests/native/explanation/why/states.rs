@@ -6,7 +6,7 @@ use bytes::Bytes;
 use glassraft_console::BlockingConsole;
 use glassraft_reasons::{Moment, Question, latest_request, questions};
 use glassraft_run::soak::{SoakOptions, soak};
-use glassraft_run::{Recording, Replay, ReplayTarget, Run};
+use glassraft_run::{Recording, Replay, ReplayTarget, Run, TraceLimits};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{Setup, SystemKind};
 use rand::Rng as _;
@@ -98,7 +98,11 @@ impl State {
 
     /// The real run at this moment, which is no copy of a world.
     pub(super) fn run(&self) -> Run {
-        let mut replay = Replay::new(Rc::clone(&self.recording), self.end).unwrap();
+        // What an answer says about the past is confirmed from the whole trace.
+        let limits = TraceLimits {
+            max_events: 1 << 24,
+        };
+        let mut replay = Replay::with_limits(Rc::clone(&self.recording), self.end, limits).unwrap();
         replay.advance(|| false).unwrap();
         replay.into_run().unwrap()
     }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use glassraft_base::etcd_api::lock_name;
 use glassraft_run::Told;
-use glassraft_world::{EventId, EventKind, SystemKind};
+use glassraft_world::{EventId, EventKind, NodeEvent, SystemKind};
 
 use super::waiting;
 use crate::analysis::Analysis;
@@ -35,7 +35,10 @@ pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Anal
         }
         Reply::Predecessor(_) | Reply::ComparisonFailed | Reply::Response => Claim::GotResponse,
         Reply::Error(error) => {
-            let found = Analysis::new(Status::Failed, Reason::Error(error.clone()));
+            let found = Analysis::new(
+                Status::Failed,
+                not_serving(moment, call, end).unwrap_or_else(|| Reason::Error(error.clone())),
+            );
             return (Claim::GotError, found.caused_by(Some(end.event)));
         }
         Reply::Missing => return (Claim::GotNoAnswer, unanswered(moment, call, end)),
@@ -44,6 +47,23 @@ pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Anal
         claim,
         succeeded(moment, call, end).caused_by(Some(end.event)),
     )
+}
+
+/// Finds that the server of ZooKeeper to which a plain command went was running without a leader when the command failed.
+fn not_serving(moment: Moment<'_>, call: &Call, end: &End) -> Option<Reason> {
+    if moment.system() != SystemKind::ZooKeeper || call.kind == Kind::Other {
+        return None;
+    }
+    let mut earlier = moment
+        .reports()
+        .rev()
+        .filter(|(id, node, _)| *id < end.event && *node == call.node);
+    let is_looking = earlier.find_map(|(.., report)| match report {
+        NodeEvent::Became { leader, .. } => Some(leader.is_none()),
+        NodeEvent::Crashed(_) => Some(false),
+        _ => None,
+    })?;
+    is_looking.then_some(Reason::NotServing(call.node))
 }
 
 /// The name of the lock that a key belongs to, if the key and a later one are still in its queue.

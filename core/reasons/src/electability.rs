@@ -20,8 +20,7 @@ pub(crate) fn accepts(frame: &Frame, voter: NodeId, candidate: &NodeFrame) -> bo
 }
 
 /// Whether a node reaches a quorum, but too many of the logs in it are more up-to-date than its own.
-#[must_use]
-pub fn is_outdated(frame: &Frame, candidate: &NodeFrame) -> bool {
+pub(crate) fn is_outdated(frame: &Frame, candidate: &NodeFrame) -> bool {
     has_quorum(frame, candidate.node)
         && !has_majority(&candidate.configuration, |voter| {
             reaches(frame, candidate.node, voter) && accepts(frame, voter, candidate)

@@ -24,8 +24,8 @@
 //! `tests/native/explanation/why/` carries out every forecast in random runs, and confirms each claim about the past from the trace.
 //!
 //! Captions, steps and outcomes share the definitions: [`quorum`] says who reaches whom, [`working_in`] which leader works, [`split_vote()`]
-//! when the votes are split, [`refusal()`] why a vote is refused, and [`commit_need()`] what a commit waits for.
-//! [`rules`] explains a single step of a node.
+//! when the votes are split, [`failed_elections`] why elections keep failing, [`refusal()`] why a vote is refused, and [`commit_need()`]
+//! what a commit waits for. [`rules`] explains a single step of a node.
 
 mod analysis;
 mod answer;
@@ -33,6 +33,7 @@ mod call;
 mod commit_need;
 mod electability;
 mod entry_id;
+pub mod failed_elections;
 mod forecast;
 mod forecaster;
 mod goals;
@@ -54,11 +55,11 @@ mod text;
 pub use answer::{Answer, Aside, Claim, Mark, NodeReason, Part, Status};
 pub use call::is_timeout;
 pub use commit_need::{CommitNeed, commit_need};
-pub use electability::{has_electable_node, is_outdated};
+pub use electability::has_electable_node;
 pub use entry_id::is_left_behind;
 pub use forecast::{Ending, Forecast, Repair, RepairKind};
 pub use forecaster::{Forecaster, MAX_FORECAST_EVENTS, MAX_FORECAST_US, forecast};
-pub use goals::{have_same_timeouts, why};
+pub use goals::why;
 pub use history::{MAX_LOOK_BACK, milestones};
 pub use leadership::working_in;
 pub use listing::{MAX_QUESTIONS, latest_request, questions};

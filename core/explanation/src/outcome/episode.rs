@@ -5,15 +5,15 @@ use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId, Role};
 use glassraft_raft::has_majority;
+use glassraft_reasons::failed_elections::{FailedElections, can_be_disturbed, has_rivals_apart};
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
 use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, SystemKind};
 
 use super::consul::{changed_voters, running_without_vote};
-use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
 use super::requests::Requests;
-use super::rest::{can_be_disturbed, has_rivals_apart, is_at_rest, is_level, obstacle, sides};
+use super::rest::{is_at_rest, is_level, obstacle, sides};
 use crate::fact::{Fact, sets_timeouts};
 use crate::narration::{Sentence, Tally, describe};
 use crate::quorum::{has_broken_link, has_quorum, is_up, reaches, working_leader};
@@ -152,7 +152,14 @@ impl Episode {
     /// Notes the elections and the changes of logs in the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
         let is_raft = trace.system_kind().has_raft_log();
-        self.failures.observe(node, fact, frame);
+        match *fact {
+            Fact::TimedOut => self.failures.note_timeout(node, frame),
+            Fact::Stood { .. } => self.failures.note_candidacy(node, frame),
+            Fact::Voted { term, .. } | Fact::VotedForItself { term } => {
+                self.failures.note_vote(term, frame);
+            }
+            _ => {}
+        }
         match *fact {
             Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
                 self.terms += 1;

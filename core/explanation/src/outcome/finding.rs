@@ -1,6 +1,7 @@
 //! What an outcome says, as data.
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_reasons::failed_elections::Cause;
 use glassraft_world::{EventId, Packet};
 
 use crate::narration::{Sentence, Subject, Tally};
@@ -130,19 +131,6 @@ pub enum Finding {
     Resent(NodeId, Vec<NodeId>),
     /// The cluster has done without what else the user has dropped.
     Dropped,
-}
-
-/// Why elections have brought no lasting leader.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cause {
-    /// Nodes that cannot reach each other compete.
-    Links,
-    /// The timeouts are all the same, or they expire before heartbeats and votes arrive.
-    Timing,
-    /// The votes were split in this many terms.
-    SplitVotes(usize),
-    /// These nodes stood with a log that was too old to win a majority.
-    OutdatedLogs(Vec<NodeId>),
 }
 
 /// What has become of a write, and why.

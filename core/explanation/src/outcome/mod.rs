@@ -5,7 +5,6 @@
 //!
 //! - `episode.rs`: what has happened since the action, and the findings that sum it up;
 //! - `leadership.rs`: the current leader, and how long the cluster was without one;
-//! - `failed_elections.rs`: why elections have brought no lasting leader;
 //! - `rest.rs`: whether the cluster is at rest, or stuck;
 //! - `write.rs`: one write on its way through the logs;
 //! - `requests.rs`: the fates of an episode's writes, and the answers to other requests;
@@ -20,7 +19,6 @@
 
 mod consul;
 mod episode;
-mod failed_elections;
 mod finding;
 mod leadership;
 mod ledger;
@@ -33,7 +31,8 @@ mod summary;
 mod write;
 
 pub use episode::LONGEST_EPISODE_US;
-pub use finding::{Cause, Fate, Finding, Outcome, RedisFate, RequestFate};
+pub use finding::{Fate, Finding, Outcome, RedisFate, RequestFate};
+pub use glassraft_reasons::failed_elections::Cause;
 pub use ledger::RequestRow;
 pub use outcomes::Outcomes;
 pub use rest::is_at_rest;

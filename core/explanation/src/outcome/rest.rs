@@ -7,7 +7,7 @@ use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
 use super::finding::Finding;
-use crate::quorum::{has_quorum, is_open, is_up, no_quorum, reaches, with_quorum, working_leader};
+use crate::quorum::{has_quorum, is_open, is_up, no_quorum, reaches, working_leader};
 use crate::redis;
 
 /// Whether only heartbeats and hopeless elections are left. Phases, outcomes and the narrator all use this definition.
@@ -132,26 +132,6 @@ pub(super) fn is_level(frame: &Frame, leader: &NodeFrame, node: NodeId) -> bool 
                 && own.applied_index() >= leader.commit
                 && !own.is_starting
         })
-}
-
-/// Whether a voter that a node cannot reach can still reach that node's side, and may therefore depose it.
-pub(super) fn can_be_disturbed(frame: &Frame, leader: &NodeFrame) -> bool {
-    let is_heard = |node| {
-        frame
-            .nodes
-            .iter()
-            .any(|own| reaches(frame, leader.node, own.node) && is_open(frame, node, own.node))
-    };
-    leader.configuration.voters.iter().any(|voter| {
-        is_up(frame, *voter) && !reaches(frame, leader.node, *voter) && is_heard(*voter)
-    })
-}
-
-/// Whether [`can_be_disturbed`] holds for any node that can lead.
-pub(super) fn has_rivals_apart(frame: &Frame) -> bool {
-    with_quorum(frame)
-        .into_iter()
-        .any(|node| can_be_disturbed(frame, &frame.nodes[node.index()]))
 }
 
 /// Why no leader can work, however long the cluster runs.

@@ -17,7 +17,7 @@ mod victory;
 mod vote;
 
 pub(crate) use deletion::recently_deleted;
-pub use timing::have_same_timeouts;
+pub(crate) use timing::have_same_timeouts;
 
 use glassraft_base::NodeId;
 use glassraft_run::NodeFrame;

@@ -12,8 +12,7 @@ use crate::quorum::is_up;
 use crate::reason::Reason;
 
 /// Whether the user has given all running nodes the same election timeout, without any spread.
-#[must_use]
-pub fn have_same_timeouts(frame: &Frame) -> bool {
+pub(crate) fn have_same_timeouts(frame: &Frame) -> bool {
     let running = frame.nodes.iter().filter(|own| is_up(frame, own.node));
     let given = Vec::from_iter(running.map(|own| frame.given_timeouts(own.node)));
     let is_fixed =

@@ -89,7 +89,7 @@ fn aside(moment: Moment<'_>, leader: &NodeFrame, victory: Option<EventId>) -> Op
     (victory.is_some() && is_heard && sends_heartbeats && has_others).then_some(Aside::Heartbeats)
 }
 
-/// Why another node that has stood in the leader's term did not win it.
+/// Why a voter has refused another node that stood in the leader's term. One that was only ignored has lost for another reason.
 fn beaten_rival(moment: Moment<'_>, leader: &NodeFrame, victory: EventId) -> Option<Aside> {
     let earlier = moment.recent().take_while(|(id, _)| *id < victory);
     let requests = Vec::from_iter(earlier.filter_map(|(_, event)| match event.kind {
@@ -104,10 +104,20 @@ fn beaten_rival(moment: Moment<'_>, leader: &NodeFrame, victory: EventId) -> Opt
     let own = requests
         .iter()
         .find(|request| request.from == leader.node)?;
+    let refused = Vec::from_iter(moment.recent().filter_map(|(_, event)| match event.kind {
+        EventKind::Sent { packet, .. }
+            if packet.kind == MessageKind::VoteResponse
+                && packet.reject
+                && packet.term == own.term =>
+        {
+            Some(packet.to)
+        }
+        _ => None,
+    }));
     let rivals = || {
         requests
             .iter()
-            .filter(|request| request.from != leader.node)
+            .filter(|request| request.from != leader.node && refused.contains(&request.from))
     };
     let outdated = rivals().find(|rival| log_ahead(end_of_log(own), end_of_log(rival)).is_some());
     outdated

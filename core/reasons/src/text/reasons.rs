@@ -27,7 +27,7 @@ impl Reason {
 
             Self::Elected { candidacy, voters } => elected(*candidacy, voters),
             Self::NewestHistory => wording!(
-                "it had the newest history in its quorum, and the highest number breaks a tie"
+                "it had the newest history in its quorum, and the highest server ID breaks a tie"
             ),
             Self::Redis(reason) => redis::clause(*reason),
 

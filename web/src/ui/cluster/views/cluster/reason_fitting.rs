@@ -115,9 +115,10 @@ impl Fit {
     }
 }
 
-/// The lines of a text after its sign. Two lines share its words evenly, so that the second is not a single digit.
+/// The lines of a text after its sign, which never stands alone. Two lines share the words evenly, so that the second is not a
+/// single digit.
 fn balanced(sign: &str, text: &str, width_em: f64) -> Vec<String> {
-    let signed = |part: &str| format!("{sign} {part}").trim_start().to_owned();
+    let signed = |part: &str| format!("{sign}\u{a0}{part}").trim_start().to_owned();
     let lines = wrap(&signed(text), width_em);
     match halves(text).map(|[first, second]| [signed(first), second.to_owned()]) {
         Some(even) if lines.len() == 2 && widest(&even) <= width_em => even.into(),

@@ -1,10 +1,13 @@
 //! What is found out about a goal, before it becomes an answer.
 
 use glassraft_base::NodeId;
+use glassraft_run::NodeFrame;
 use glassraft_world::EventId;
 
-use crate::answer::{Aside, NodeReason, Status};
+use crate::answer::{Aside, NodeReason, Part, Status};
 use crate::forecast::Goal;
+use crate::obstacle::{Obstacle, never_started};
+use crate::question::Moment;
 use crate::reason::{Reason, Unknown};
 
 /// How far a goal is, and why. A goal that waits for another passes on that one's analysis.
@@ -99,4 +102,13 @@ impl Analysis {
     pub(crate) fn is_open(&self) -> bool {
         matches!(self.status, Status::Obstructed | Status::UnderWay)
     }
+}
+
+/// The voters of a node that have never been started.
+pub(crate) fn unstarted<'a>(
+    moment: Moment<'a>,
+    hub: &'a NodeFrame,
+) -> impl Iterator<Item = NodeReason> {
+    never_started(moment, hub)
+        .map(|node| NodeReason::unless(vec![Obstacle::NeverStarted(node)], node, Part::Running))
 }

@@ -5,8 +5,7 @@ use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{MessageKind, Packet, ProgressState, SystemKind};
 
-use super::vacancy::unstarted;
-use crate::analysis::Analysis;
+use crate::analysis::{Analysis, unstarted};
 use crate::answer::{NodeReason, Part, Status};
 use crate::entry_id::EntryId;
 use crate::obstacle::{Obstacle, absence, held_between, round_trip};

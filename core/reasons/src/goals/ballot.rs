@@ -5,7 +5,7 @@ use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::vacancy::unstarted;
+use crate::analysis::unstarted;
 use crate::answer::{Mark, NodeReason, Part};
 use crate::electability::accepts;
 use crate::obstacle::{absence, held_between, round_trip};

@@ -6,7 +6,7 @@ use glassraft_world::SystemKind;
 
 use super::election;
 use super::timing::with_delays;
-use crate::analysis::Analysis;
+use crate::analysis::{Analysis, unstarted};
 use crate::answer::{NodeReason, Part, Status};
 use crate::electability::{accepts, best_candidate, has_electable_node, is_electable, is_outdated};
 use crate::leadership::{may_follow, stranded};
@@ -123,13 +123,4 @@ fn around<'a>(moment: Moment<'a>, hub: &'a NodeFrame) -> impl Iterator<Item = No
         Some(NodeReason::unless(obstacles, node, part))
     });
     existing.chain(unstarted(moment, hub))
-}
-
-/// The voters of a node that have never been started.
-pub(super) fn unstarted<'a>(
-    moment: Moment<'a>,
-    hub: &'a NodeFrame,
-) -> impl Iterator<Item = NodeReason> {
-    never_started(moment, hub)
-        .map(|node| NodeReason::unless(vec![Obstacle::NeverStarted(node)], node, Part::Running))
 }

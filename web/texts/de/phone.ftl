@@ -7,8 +7,8 @@ connecting = Verbindung wird aufgebaut …
 # joined = You're in. Watch the screen.
 joined = Du bist dabei. Schau nach vorn.
 
-# class-ended = Disconnected: the class has ended.
-class-ended = Getrennt: Die Veranstaltung ist zu Ende.
+# class-ended = The class has ended.
+class-ended = Die Veranstaltung ist zu Ende.
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = Kein Beitritt möglich: Alle Plätze sind belegt ({ $phones } Handys).

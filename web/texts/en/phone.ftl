@@ -5,7 +5,7 @@ connecting = Connecting…
 joined = You're in. Watch the screen.
 
 # The process has closed the connection.
-class-ended = Disconnected: the class has ended.
+class-ended = The class has ended.
 class-full = Cannot join: the class is full ({ $phones } phones).
 refused = Not connected: { $reason }.
 

@@ -7,8 +7,8 @@ connecting = Conectando…
 # joined = You're in. Watch the screen.
 joined = Ya estás dentro. Mira la pantalla.
 
-# class-ended = Disconnected: the class has ended.
-class-ended = Sin conexión: la clase ha terminado.
+# class-ended = The class has ended.
+class-ended = La clase ha terminado.
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = No puedes entrar: la clase está llena ({ $phones } teléfonos).

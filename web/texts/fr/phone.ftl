@@ -7,8 +7,8 @@ connecting = Connexion…
 # joined = You're in. Watch the screen.
 joined = Vous y êtes. Regardez l’écran.
 
-# class-ended = Disconnected: the class has ended.
-class-ended = Déconnecté : la séance est terminée.
+# class-ended = The class has ended.
+class-ended = Le cours est terminé.
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = Connexion impossible : la classe est au complet ({ $phones } téléphones).

@@ -7,8 +7,8 @@ connecting = 接続中…
 # joined = You're in. Watch the screen.
 joined = 参加しました。スクリーンをご覧ください。
 
-# class-ended = Disconnected: the class has ended.
-class-ended = 授業が終了したため、切断しました。
+# class-ended = The class has ended.
+class-ended = 授業は終了しました。
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = 満員（{ $phones }台）のため参加できません。

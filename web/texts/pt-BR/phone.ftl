@@ -7,8 +7,8 @@ connecting = Conectando…
 # joined = You're in. Watch the screen.
 joined = Você entrou. Olhe para o telão.
 
-# class-ended = Disconnected: the class has ended.
-class-ended = Desconectado: a aula terminou.
+# class-ended = The class has ended.
+class-ended = A aula terminou.
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = Não dá para entrar: a turma está cheia ({ $phones } celulares).

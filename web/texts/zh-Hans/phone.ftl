@@ -7,8 +7,8 @@ connecting = 正在连接…
 # joined = You're in. Watch the screen.
 joined = 已加入，请看大屏幕。
 
-# class-ended = Disconnected: the class has ended.
-class-ended = 连接已断开：已经下课了。
+# class-ended = The class has ended.
+class-ended = 课堂已结束。
 
 # class-full = Cannot join: the class is full ({ $phones } phones).
 class-full = 无法加入：课堂已满（{ $phones } 部手机）。

@@ -9,6 +9,8 @@
   var NO_REPLY = 4000;
   // The WebSocket code that tells the server to stop counting this phone.
   var PAGE_CLOSED = 4000;
+  // The WebSocket code for "going away", with which the server ends the class.
+  var CLASS_ENDED = 1001;
 
   // The messages of web/texts/*/phone.ftl, by language.
   var WORDS = {/*words*/};
@@ -20,6 +22,8 @@
   var tapped = null;
   // What the phone has to say until something new happens.
   var note = "", lost = "", made = "";
+  // Whether the class has ended. The phone keeps trying to connect, because the lecturer may open another.
+  var has_ended = false;
   var id = ownNumber(), language = ownLanguage();
 
   function $(name) { return document.getElementById(name); }
@@ -43,22 +47,22 @@
     return text.replace(/\{([a-z]+)\}/g, function (all, argument) { return given[argument]; });
   }
 
-  // Says why the server closed the connection. WebSocket code 1001 means "going away", and 1013 "try again later".
+  // Says why the server closed the connection. WebSocket code 1013 means "try again later".
   function refusal(event) {
-    var name = { 1001: "class-ended", 1013: "class-full" }[event.code] || "refused";
+    var name = event.code === 1013 ? "class-full" : "refused";
     return word(name, { reason: event.reason, phones: event.reason.replace(/\D/g, "") });
   }
 
-  // A phone counts once. It forgets its number with the tab.
+  // A phone counts once, so its number is shared by its tabs and outlasts them.
   function ownNumber() {
     var number = null;
-    try { number = sessionStorage.getItem(KEY); } catch (ignored) { /* Private tabs may have no storage. */ }
+    try { number = localStorage.getItem(KEY); } catch (ignored) { /* Private tabs may have no storage. */ }
     if (!number) {
       var bytes = new Uint8Array(16);
       crypto.getRandomValues(bytes);
       number = "";
       for (var i = 0; i < bytes.length; i++) { number += (256 + bytes[i]).toString(16).slice(1); }
-      try { sessionStorage.setItem(KEY, number); } catch (ignored) { /* A reload is another phone then. */ }
+      try { localStorage.setItem(KEY, number); } catch (ignored) { /* A reload is another phone then. */ }
     }
     return number;
   }
@@ -72,7 +76,9 @@
     opened.onclose = function (event) {
       socket = null;
       clearTimeout(silence);
-      note = event.reason ? refusal(event) : word(tapped ? "answer-kept" : "reconnecting");
+      has_ended = has_ended || event.code === CLASS_ENDED && Boolean(event.reason);
+      if (has_ended) { now = {}; tapped = null; texts = { dark: texts.dark, sentence: [[word("class-ended")]] }; showPicture(null); }
+      note = has_ended ? "" : event.reason ? refusal(event) : word(tapped ? "answer-kept" : "reconnecting");
       show();
       retry = setTimeout(connect, wait * (0.5 + Math.random()));
       wait = Math.min(wait * 2, LONGEST_WAIT);
@@ -94,6 +100,8 @@
   }
 
   function receive(message) {
+    if (has_ended) { texts = {}; }
+    has_ended = false;
     note = "";
     wait = FIRST_WAIT;
     if (message.ballot !== now.ballot || message.open !== now.open) { lost = ""; }

@@ -7,22 +7,37 @@ use glassraft_world::Setup;
 use serde_json::json;
 
 use crate::keyboard::{press, retype, tab_to, wait_for_focus};
-use crate::page::{EVENT, with_page};
+use crate::page::{EVENT, Page, with_page};
 
 /// Paused, with *dune* in five catalogs. n1 leads.
 const WRITTEN: &str = "#run=1.uWwxrOJkZ2Dk49AvzkjNSdM3YUkpzUsFKHOn9CkmwBgYGRgA&at=355.2088494";
+
+/// Puts a node and a key into the client's form.
+pub(crate) fn ask_about(page: &Page, node: u64, key: &str) -> Result<()> {
+    page.session().run(
+        &format!("document.querySelector('[data-testid=node-{node}]').focus()"),
+        &[],
+    )?;
+    press(page, "ArrowDown")?;
+    wait_for_focus(page, "own-value")?;
+    press(page, "Shift+Tab")?;
+    retype(page, key)
+}
 
 #[test]
 fn a_catalog_is_asked_by_pointer_and_by_keyboard() -> Result<()> {
     with_page("asking", WRITTEN, |page| {
         page.leader_after(0)?;
         page.click("catalog-3")?;
+        page.wait_for_text("sentence", "/shelf/4 is dune, because")?;
         page.check_accessibility()?;
+        press(page, "Escape")?;
+        ask_about(page, 3, "/shelf/4")?;
         page.wait_for_text("try-put", "Replace")?;
         page.click("try-put")?;
         // The first write has not reached any log yet.
         page.click("picture-logs")?;
-        page.click("catalog-4")?;
+        ask_about(page, 4, "/shelf/4")?;
         page.wait_for_attribute("try-put", "title", "etcdctl put /shelf/4 solaris")?;
         page.click("ask-own")?;
         page.click("to-standing")?;

@@ -79,7 +79,7 @@ fn no_action_unpauses_the_run() -> Result<()> {
         };
         page.leader_after(0)?;
         pause(page)?;
-        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo drawer-toggle tab-lab split-minority try-heal node-1 restart catalog-2 own-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
+        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo drawer-toggle tab-lab split-minority try-heal node-1 restart catalog-2 drawer-toggle own-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
         retype(page, "pizza")?;
         press(page, "Enter")?;
         ensure_paused("a custom write")?;
@@ -87,7 +87,7 @@ fn no_action_unpauses_the_run() -> Result<()> {
             page.open("#scene=the-leader-dies&pause=6&view=present")?;
             page.wait_for("the pause", "!!document.querySelector('main[data-pause]')")?;
             press(page, key)?;
-            press(page, "Escape")?;
+            press(page, "x")?;
             ensure_paused(key)?;
         }
         Ok(())
@@ -138,7 +138,7 @@ const INVENTORY: [(&str, &str); 23] = [
     ("picture-logs", "edit-logs"),
     ("picture-sequence", "save-sequence"),
     ("more-questions", "what-if-add-node"),
-    ("more-questions timing-form", "timing-spread timing-loss"),
+    ("more-questions more-faults", "timing-spread timing-loss"),
     ("more-1", "menu"),
     ("step-write", "explain"),
     ("drawer-toggle", "console-node console-input console-help"),

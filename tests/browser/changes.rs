@@ -115,7 +115,7 @@ fn a_projector_covers_the_verdict_and_a_task_offers_nothing_that_it_forbids() ->
         page.click("cover-verdict")?;
         page.wait_for_text("storyboard", "votedFor n3")?;
         page.wait_for_text("with-change", "Two nodes have led the same term")?;
-        press(page, "Escape")?;
+        press(page, "x")?;
         page.attribute("panel", "class")?;
         page.click("find-harm")?;
         page.wait_for_text("panel", "A property is violated")?;

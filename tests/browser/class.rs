@@ -411,3 +411,31 @@ fn sweep_a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole
         Ok(())
     })
 }
+
+#[test]
+fn a_phone_that_scans_again_has_one_vote_and_learns_that_the_class_has_ended() -> Result<()> {
+    let class = start(SCENE)?;
+    let driver = Driver::start(&Programs::find()?.chromedriver)?;
+    with_real_time_at(&class.screen, "class-again", |page| {
+        let phone = Phone::open(&driver, &class.phones)?;
+        page.wait_for_attribute("join", "data-phones", "1")?;
+        press(page, "PageDown")?;
+        for _ in 0..10 {
+            press(page, "+")?;
+        }
+        page.wait_for("the first pause", WAITS)?;
+        while page.session().eval(IS_ASKED)? == false {
+            next_pause(page)?;
+        }
+        phone.answer(1)?;
+        // A new tab has none of the old one's storage.
+        phone.0.run("sessionStorage.clear()", &[])?;
+        phone.0.go("about:blank")?;
+        phone.0.go(&class.phones)?;
+        phone.answer(2)?;
+        wait_for_count(page, 1, 1)?;
+        press(page, "q")?;
+        press(page, "x")?;
+        phone.wait_for_words("sentence", "The class has ended.")
+    })
+}

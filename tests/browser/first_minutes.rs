@@ -10,6 +10,9 @@ use crate::pause;
 use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize, room};
 
+/// The number of lessons in the first chapter.
+const FIRST_CHAPTER: usize = 6;
+
 /// The texts of the panel that the edge of a scrolling part cuts through, or that lie beyond the panel.
 const CUT_TEXTS: &str = "(() => {
     const panel = document.querySelector('[data-testid=panel]');
@@ -154,7 +157,7 @@ fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<(
         );
 
         page.open("#scene=parts-of-a-cluster&pause=1")?;
-        page.wait_for_text("invitation", "Send the write")?;
+        page.wait_for_text("invitation", "Send a write")?;
         page.click("invitation")?;
         wait_for_pause(page, 2)
     })
@@ -234,16 +237,77 @@ fn a_notice_covers_nothing() -> Result<()> {
 }
 
 #[test]
-fn the_first_chapter_ends_with_what_was_learned_and_where_to_go() -> Result<()> {
+fn the_first_chapter_ends_with_what_was_learned_only_after_all_its_lessons() -> Result<()> {
     with_page("chapter-end", "#scene=the-leader-dies&pause=6", |page| {
+        wait_for_pause(page, 6)?;
+        ensure!(
+            page.text("scene-next")?
+                .is_some_and(|label| !label.contains("Finish the chapter"))
+        );
+        for scene in built_in_scenes().take(FIRST_CHAPTER) {
+            page.open(&format!("#scene={}&pause=99", scene.name))?;
+            page.attribute("remember", "class")?;
+        }
         page.wait_for_text("scene-next", "Finish the chapter")?;
         page.click("scene-next")?;
         page.wait_for_text("chapter-end", "a majority elects a new one")?;
         page.wait_for_text("scene-next", "Next lesson")?;
         page.check_accessibility()?;
         page.click("try-yourself")?;
-        page.wait_for_attribute("app", "data-scene", "false")
+        page.wait_for_attribute("to-cluster", "aria-current", "page")
     })
+}
+
+#[test]
+fn a_click_on_the_node_of_each_kind_of_invitation_does_what_it_says() -> Result<()> {
+    with_page("invited-node", "", |page| {
+        for (lesson, pause) in [
+            ("parts-of-a-cluster", 1),
+            ("a-write-becomes-durable", 4),
+            ("an-election", 5),
+            ("a-stale-read", 2),
+        ] {
+            page.open(&format!("#scene={lesson}&pause={pause}"))?;
+            wait_for_pause(page, pause)?;
+            if page.count("answer-1")? > 0 {
+                page.click("answer-1")?;
+                wait_for_focus(page, "scene-next")?;
+            }
+            let node = page.attribute("invitation", "data-node")?;
+            page.click(&format!("node-{node}"))?;
+            wait_for_pause(page, pause + 1).context(lesson)?;
+            wait_for_focus(page, "scene-next").context(lesson)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_lesson_keeps_a_wrong_answer_and_an_experiment_over_a_reload() -> Result<()> {
+    with_page(
+        "lesson-reload",
+        "#scene=one-value-then-five-copies&pause=1",
+        |page| {
+            wait_for_pause(page, 1)?;
+            page.click("answer-1")?;
+            page.click("scene-next")?;
+            page.wait_for(
+                "the next pause's address",
+                "location.hash.includes('pause=2')",
+            )?;
+            page.reload()?;
+            page.attribute("comes-back", "class")?;
+
+            // The node that has crashed in the lesson serves its value again.
+            page.click("node-1")?;
+            page.wait_for_attribute("node-1", "data-role", "leader")?;
+            page.reload()?;
+            page.wait_for_attribute("scene", "data-left", "true")?;
+            page.wait_for_attribute("node-1", "data-role", "leader")?;
+            page.click("scene-next")?;
+            wait_for_pause(page, 2)
+        },
+    )
 }
 
 #[test]
@@ -257,7 +321,7 @@ fn on_a_phone_the_picture_keeps_two_fifths_of_the_height_throughout_the_first_ch
     })()";
     with_page("phone-chapter", "", |page| {
         resize(page, PHONE)?;
-        for lesson in built_in_scenes().take(6) {
+        for lesson in built_in_scenes().take(FIRST_CHAPTER) {
             page.open(&format!("#scene={}&pause=1", lesson.name))?;
             wait_for_pause(page, 1)?;
             for number in 2..=page.attribute("scene", "data-pauses")?.parse()? {

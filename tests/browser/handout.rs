@@ -109,11 +109,7 @@ fn a_write_is_one_sheet_whose_code_opens_its_first_step() -> Result<()> {
         let leader = page.leader_after(0)?;
         page.command(leader.id, "etcdctl put /lunch pizza")?;
         let address = open_handout(page)?;
-        check_sheets(
-            page,
-            "write",
-            &["How pizza is replicated", "5 catalogs", "picture 6"],
-        )?;
+        check_sheets(page, "write", &["How pizza is replicated", "5 catalogs"])?;
         page.open(&address[address.find('#').context("a run")?..])?;
         page.wait_for_text("sentence", "appends pizza to its log")
     })

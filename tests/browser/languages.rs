@@ -153,7 +153,7 @@ fn a_choice_changes_the_texts_of_a_scene_and_nothing_else() -> Result<()> {
         page.wait_for("the same texts", &format!("{all_texts} === {shown}"))?;
         page.click("leave-scene")?;
         page.choose_in_menu("app-menu", "language", "en")?;
-        wait_for_words(page, "share", "Share")
+        wait_for_words(page, "to-learn", "Learn")
     })
 }
 

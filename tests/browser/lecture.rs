@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use glassraft_lessons::scene::{SceneSource, built_in_scenes};
 use glassraft_sample::sample;
 
-use crate::keyboard::{press, retype, wait_for_focus};
+use crate::keyboard::{press, press_until, retype, wait_for_focus};
 use crate::page::{Page, with_page};
 use crate::scenes::wait_for_pause;
 use crate::systems::wait_for_lanes;
@@ -16,6 +16,13 @@ fn begin(page: &Page) -> Result<u64> {
     press(page, "+")?;
     press(page, "+")?;
     Ok(page.leader_after(0)?.id)
+}
+
+/// The crash of all nodes has an outcome of its own, at which the run holds.
+fn go_on_after_power_failure(page: &Page) -> Result<()> {
+    page.wait_for_text("sentence", "0 of 5")?;
+    page.wait_for_attribute("time-state", "data-state", "held")?;
+    press(page, " ")
 }
 
 /// Waits until this many catalogs show a value.
@@ -38,7 +45,7 @@ fn a_clean_start_keeps_the_lesson_before_it() -> Result<()> {
         wait_for_catalogs(page, "dune", 5)?;
         page.click("key-z")?;
         page.wait_for_attribute("app", "data-seed", "3177")?;
-        press(page, "Escape")?;
+        press(page, "x")?;
         wait_for_pause(page, 2)
     })
 }
@@ -81,33 +88,36 @@ fn a_typed_value_is_written_and_can_be_recalled() -> Result<()> {
 }
 
 #[test]
-fn each_question_of_the_class_takes_two_keys() -> Result<()> {
+fn the_questions_of_the_class_are_asked_by_keyboard() -> Result<()> {
     with_page("what-if", PRESENTED, |page| {
         let first = begin(page)?;
         // A question pauses the run.
-        let ask = |number| {
-            ["i", number, " "]
-                .into_iter()
-                .try_for_each(|key| press(page, key))
+        let ask = |name| {
+            press(page, "i")?;
+            page.wait_for_attribute("what-if", "data-open", "true")?;
+            press_until(page, "ArrowDown", &format!("what-if-{name}"))?;
+            press(page, "Enter")?;
+            press(page, " ")
         };
-        ask("1")?;
+        ask("slow-leader")?;
         let second = page.leader_after(1)?;
         ensure!(page.node(first)?.role == "paused");
         page.click("key-p")?;
         page.wait_for_attribute(&format!("node-{first}"), "data-role", "follower")?;
 
-        ask("3")?;
+        ask("crash-after-ok")?;
         page.wait_until_crashed(second.id, true)?;
         let third = page.leader_after(second.term)?;
         wait_for_catalogs(page, "dune", 4)?;
 
-        ask("2")?;
+        ask("all-restart")?;
+        go_on_after_power_failure(page)?;
         page.leader_after(third.term)?;
         wait_for_catalogs(page, "dune", 5)
     })
 }
 
-/// Both keys arrive in one task of the browser, so the list cannot have been rendered as closed in between.
+/// The click and the key arrive in one task of the browser, so the list cannot have been rendered as closed in between.
 #[test]
 fn a_key_counts_although_the_list_of_questions_has_only_just_closed() -> Result<()> {
     with_page("what-if-at-once", PRESENTED, |page| {
@@ -117,9 +127,10 @@ fn a_key_counts_although_the_list_of_questions_has_only_just_closed() -> Result<
             "the list",
             "!!document.activeElement.closest('dialog[open]')",
         )?;
-        let both = "for (const key of ['2', ' '])
-            document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))";
+        let both = "document.querySelector('[data-testid=what-if-all-restart]').click();
+            document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true, cancelable: true }))";
         page.session().run(both, &[])?;
+        go_on_after_power_failure(page)?;
         page.leader_after(1).map(drop)
     })
 }
@@ -128,7 +139,7 @@ fn a_key_counts_although_the_list_of_questions_has_only_just_closed() -> Result<
 fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
     with_page("what-if-buttons", "#nodes=5&seed=7", |page| {
         let leader = page.leader_after(0)?;
-        page.click("catalog-2")?;
+
         page.click("own-value")?;
         retype(page, "pizza")?;
         press(page, "Enter")?;

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use crate::keyboard::{press, press_until, wait_for_focus};
+use crate::keyboard::{press, press_until};
 use crate::page::{Page, with_page};
 use crate::pause;
 use crate::scenes::wait_for_pause;
@@ -145,18 +145,13 @@ fn the_ring_of_another_system_has_an_explanation_of_its_own() -> Result<()> {
     })
 }
 
-/// If the form did not take the focus, the digits would crash nodes.
 #[test]
-fn the_very_first_click_on_a_catalog_leads_to_the_form() -> Result<()> {
+fn the_very_first_click_on_a_value_explains_it_and_leaves_the_keys_to_the_run() -> Result<()> {
     with_page("first-click", "", |page| {
         page.click("catalog-2")?;
-        wait_for_focus(page, "own-value")?;
-        for digit in ["1", "9", "8", "4"] {
-            press(page, digit)?;
-        }
-        page.wait_for("the typed value", "document.activeElement.value === '1984'")?;
-        ensure!(page.nodes()?.iter().all(|node| node.role != "crashed"));
-        Ok(())
+        page.wait_for_text("sentence", "because")?;
+        press(page, "3")?;
+        page.wait_until_crashed(3, true)
     })
 }
 

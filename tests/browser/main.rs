@@ -28,6 +28,7 @@ mod focus;
 mod hand_ins;
 mod handout;
 mod harness;
+mod holding;
 mod keyboard;
 mod kubernetes;
 mod lab;

@@ -73,7 +73,7 @@ fn the_panel_lists_a_deletion_and_the_node_that_missed_it_does_not_light_up() ->
         page.click("to-standing")?;
         page.wait_for_text("standing-cluster", "but cannot reach n3")?;
         page.wait_for_text("catalogs", "missing")?;
-        page.click("catalog-1")?;
+        crate::asking::ask_about(page, 1, "x")?;
         page.click("ask-delete")?;
         page.click("skip-to-outcome")?;
         page.wait_for_text(

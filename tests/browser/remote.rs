@@ -186,12 +186,12 @@ fn one_key_returns_from_any_improvisation() -> Result<()> {
                 )
                 .map(drop)
             };
-            for key in ["3", "n", "Escape"] {
+            for key in ["3", "n", "x"] {
                 press(page, key)?;
                 returns("0")?;
             }
             press(page, "n")?;
-            press(page, "Escape")?;
+            press(page, "x")?;
             page.wait_for("the run's address", "!/lecture|view/.test(location.hash)")?;
             page.reload()?;
             press(page, "/")?;
@@ -401,7 +401,7 @@ fn the_key_hints_fade_and_an_unknown_key_brings_them_back() -> Result<()> {
             let state = "getComputedStyle(document.querySelector('.key-line')).visibility";
             shown(page)?;
             page.wait_for("no hints", &format!("{state} === 'hidden'"))?;
-            press(page, "x")?;
+            press(page, "u")?;
             page.wait_for("the hints", &format!("{state} === 'visible'"))
                 .map(drop)
         },

@@ -177,7 +177,7 @@ fn the_presenter_mode_has_keys_for_the_class() -> Result<()> {
             "the view",
             "document.querySelector('[data-testid=\"blank\"]') === null",
         )?;
-        press(page, "Escape")?;
+        press(page, "x")?;
         page.wait_for(
             "the whole page",
             "document.querySelector('.presenting') === null",

@@ -1,4 +1,6 @@
-//! Sessions: they survive reloads and crashes of the tab, and can be named, exported and imported.
+//! Sessions: they survive reloads and crashes of the tab, and can be named and saved as files.
+
+use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::json;
@@ -52,7 +54,7 @@ const BRANCHES: &str = "(() => {
 
 /// The state that a restored session must have.
 #[derive(Debug, PartialEq)]
-struct PageState {
+pub(crate) struct PageState {
     event: u64,
     node_states: String,
     branches: String,
@@ -68,7 +70,7 @@ fn page_state(page: &Page) -> Result<PageState> {
 }
 
 /// Creates a second branch, and pauses at one of its past events.
-fn create_fork(page: &Page) -> Result<PageState> {
+pub(crate) fn create_fork(page: &Page) -> Result<PageState> {
     let leader = page.leader_after(0)?;
     let put = page.command(leader.id, "etcdctl put /shelf/4 dune")?;
     ensure!(put.exit == 0, "{put:?}");
@@ -253,48 +255,99 @@ fn a_named_session_can_be_saved_opened_renamed_and_deleted() -> Result<()> {
     })
 }
 
+/// The text of the file that a click downloads.
+fn downloaded(page: &Page, click: impl FnOnce() -> Result<()>) -> Result<String> {
+    page.session().run(
+        "const make = URL.createObjectURL;
+        window.exported = null;
+        URL.createObjectURL = blob => { window.exported = blob.text(); return make.call(URL, blob); };",
+        &[],
+    )?;
+    click()?;
+    let exported = page.wait_for("a file", "await window.exported")?;
+    Ok(exported.as_str().context("a text")?.to_owned())
+}
+
+/// Saves what is shown under a name, and returns the text of its file.
+pub(crate) fn exported_session(page: &Page, name: &str) -> Result<String> {
+    open_sessions(page)?;
+    save_as(page, name)?;
+    page.wait_for(
+        "the session",
+        &format!("!!document.querySelector('[data-name=\"{name}\"]')"),
+    )?;
+    let text = downloaded(page, || click_in_session(page, name, "session-export"))?;
+    press_escape(page)?;
+    Ok(text)
+}
+
+pub(crate) fn open_file(page: &Page, path: &Path) -> Result<()> {
+    open_sessions(page)?;
+    page.session().type_into(
+        "dialog[open] [data-testid=file]",
+        &path.display().to_string(),
+    )
+}
+
+fn open_text(page: &Page, text: &str) -> Result<tempfile::NamedTempFile> {
+    let file = tempfile::NamedTempFile::new()?;
+    std::fs::write(&file, text)?;
+    open_file(page, file.path())?;
+    Ok(file)
+}
+
 #[test]
-fn an_exported_session_can_be_imported() -> Result<()> {
+fn share_and_sessions_write_the_same_file_with_all_branches_and_the_moment() -> Result<()> {
     with_page("session-file", "#nodes=5&seed=7", |page| {
         let before = create_fork(page)?;
+        let exported = exported_session(page, "lecture")?;
+        page.click("share")?;
+        page.click("share-file")?;
+        let saved = downloaded(page, || page.click("save-file"))?;
+        ensure!(
+            saved == exported.replacen("\"lecture\"", "\"\"", 1),
+            "{saved}\n{exported}"
+        );
+        page.open("#nodes=3&seed=1")?;
+        let _file = open_text(page, &saved)?;
+        check_page_state(page, &before)
+    })
+}
+
+#[test]
+fn a_file_that_cannot_be_opened_has_its_cause_named_and_leaves_the_run_alone() -> Result<()> {
+    with_page("session-bad-file", "#nodes=5&seed=7", |page| {
+        let before = create_fork(page)?;
+        let text = exported_session(page, "lecture")?;
+        for (content, cause) in [
+            (&text[..text.len() / 2], "This file is incomplete"),
+            ("{\"a\": 1}", "holds no run"),
+            (
+                &text.replacen("\"active\": 2", "\"active\": 7", 1),
+                "branch",
+            ),
+        ] {
+            let _file = open_text(page, content)?;
+            page.wait_for_text("notice", cause)?;
+            check_page_state(page, &before)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_double_click_saves_one_session() -> Result<()> {
+    with_page("session-twice", "#nodes=3&seed=7", |page| {
         open_sessions(page)?;
-        save_as(page, "lecture")?;
-        wait_for_names(page, &["lecture"])?;
+        page.session()
+            .type_into("[data-testid=session-name]", "once")?;
         page.session().run(
-            "const make = URL.createObjectURL;
-            URL.createObjectURL = blob => { window.exported = blob.text(); return make.call(URL, blob); };",
+            "[1, 2].forEach(() => document.querySelector('[data-testid=session-save]').click())",
             &[],
         )?;
-        click_in_session(page, "lecture", "session-export")?;
-        let exported = page.wait_for("a file", "await window.exported")?;
-        let text = exported.as_str().context("a text")?;
-        ensure!(text.contains("\"glassraft_session\": 1"), "{text}");
-        let folder = std::env::temp_dir().join(format!("glassraft-{}", std::process::id()));
-        std::fs::create_dir_all(&folder)?;
-        let file = folder.join("lecture.json");
-        std::fs::write(&file, text)?;
-        let wrong = folder.join("wrong.json");
-        std::fs::write(&wrong, text.replacen("\"active\": 2", "\"active\": 7", 1))?;
-        let import = |path: &std::path::Path| {
-            let input = "[data-testid=\"session-file\"]";
-            page.session().type_into(input, &path.display().to_string())
-        };
-        click_in_session(page, "lecture", "session-delete")?;
-        wait_for_names(page, &[])?;
-        import(&wrong)?;
-        wait_for_message(page, "cannot be imported")?;
-        import(&file)?;
-        wait_for_message(page, "Imported as “lecture”")?;
-        import(&file)?;
-        wait_for_message(page, "Imported as “lecture (2)”")?;
-        wait_for_names(page, &["lecture (2)", "lecture"])?;
-        std::fs::remove_dir_all(&folder)?;
-        press_escape(page)?;
-        page.click_in_menu("run-menu", "new-run")?;
-        page.leader_after(0)?;
-        open_sessions(page)?;
-        click_in_session(page, "lecture", "session-open")?;
-        check_page_state(page, &before)
+        wait_for_names(page, &["once"])?;
+        save_as(page, "other")?;
+        wait_for_names(page, &["other", "once"])
     })
 }
 

@@ -93,15 +93,15 @@ fn only_redis_loses_a_write_after_ok() -> Result<()> {
 }
 
 #[test]
-fn keys_present_and_close_the_systems() -> Result<()> {
+fn keys_end_the_presentation_and_close_the_systems() -> Result<()> {
     with_page("side-by-side-keys", "#scene=which-system", |page| {
         wait_for_lanes(page)?;
-        press(page, "f")?;
+        page.click("present")?;
         page.wait_for(
             "the large view",
             "document.querySelector('.projected') !== null",
         )?;
-        press(page, "Escape")?;
+        press(page, "x")?;
         page.wait_for(
             "the whole page",
             "document.querySelector('.projected') === null",

@@ -68,7 +68,8 @@ fn a_task_is_solved_by_clicks_and_its_link_counts_for_nobody_else() -> Result<()
         wait_for_goal(page, 2, true)?;
         wait_for_goal(page, 3, false)?;
         page.click("leave-task")?;
-        page.click("back-to-task")?;
+        page.wait_for_attribute("to-learn", "aria-current", "page")?;
+        page.session().travel("back")?;
         page.wait_for_attribute("task", "data-solved", "true")?;
         ensure!(state_on_path(page)? == "done");
         Ok(())
@@ -205,5 +206,28 @@ fn a_teacher_checks_the_links_of_a_class() -> Result<()> {
         let found = verdicts(page, &table)?;
         ensure!(found == ["Solved", "Open", "Copy", "Error"], "{found:?}");
         page.check_accessibility()
+    })
+}
+
+#[test]
+fn a_goal_that_can_no_longer_be_reached_says_so_until_the_mistake_is_undone() -> Result<()> {
+    with_page("task-lost", TASK, |page| {
+        page.leader_after(0)?;
+        crate::pause(page)?;
+        crash(page, &[3, 4])?;
+        ensure!(page.count("task-lost")? == 0);
+        crash(page, &[5])?;
+        page.wait_for_text("task-lost", "can no longer be solved")?;
+        ensure!(
+            page.session()
+                .eval("document.querySelectorAll('[data-lost=true]').length")?
+                == 1
+        );
+        crate::keyboard::press(page, "Control+z")?;
+        page.wait_for(
+            "no lost goal",
+            "!document.querySelector('[data-lost=true], [data-testid=task-lost]')",
+        )
+        .map(drop)
     })
 }

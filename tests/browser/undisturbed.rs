@@ -16,15 +16,15 @@ const OLD_PROJECTOR: View = View {
 };
 
 #[test]
-fn the_run_that_lessons_replace_comes_back() -> Result<()> {
+fn the_own_run_waits_behind_lessons() -> Result<()> {
     with_page("set-aside", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         page.click("node-2")?;
         page.open_scene("basics", "an-election")?;
         page.wait_for_attribute("app", "data-scene", "true")?;
         page.click("leave-scene")?;
-        page.wait_for_text("notice", "set aside")?;
-        page.click("back-to-run")?;
+        page.attribute("learn", "data-testid")?;
+        page.go_to("cluster")?;
         page.wait_until_crashed(2, true)?;
 
         page.open_scene("basics", "an-election")?;

@@ -39,7 +39,7 @@ fn a_question_is_undone_and_redone_by_button_and_by_key() -> Result<()> {
 fn a_presenter_sets_equal_timeouts_in_the_folded_form() -> Result<()> {
     with_page("timing", &format!("{ELECTED}&view=present"), |page| {
         page.click("key-i")?;
-        page.click("timing-form")?;
+        page.click("more-faults")?;
         page.click("timing-spread")?;
         press(page, "0")?;
         page.click("timing-apply")?;
@@ -52,7 +52,7 @@ fn step_until(page: &Page, words: &str) -> Result<Vec<String>> {
     let mut captions = Vec::<String>::new();
     while captions.last().is_none_or(|last| !last.contains(words)) {
         ensure!(captions.len() < 80, "no step says “{words}”: {captions:#?}");
-        press(page, "ArrowRight")?;
+        press(page, "Shift+ArrowRight")?;
         page.two_frames()?;
         captions.extend(page.text("sentence")?);
     }

@@ -182,12 +182,12 @@ fn a_finger_asks_and_repairs_on_a_phone() -> Result<()> {
 }
 
 #[test]
-fn a_presenter_sees_the_answer_beside_the_form_and_escape_closes_only_those() -> Result<()> {
+fn a_presenter_sees_only_the_answer_and_escape_closes_only_that() -> Result<()> {
     with_page("why-presenting", &format!("{STUCK}&view=present"), |page| {
         resize(page, room("1280x720", 1280, 720))?;
         click_at(page, VALUE)?;
-        wait_for_focus(page, "own-value")?;
         wait_for_answer(page, "because")?;
+        ensure!(page.count("own-value")? == 0);
         press(page, "Escape")?;
         wait_for_no_answer(page)?;
 

@@ -4,7 +4,6 @@ use glassraft_lessons::questions::WhatIf;
 use glassraft_world::SystemKind;
 
 use crate::session::Store;
-use crate::ui::current_caption;
 use crate::words::story_lines::{heading, line};
 
 use super::conclude;
@@ -110,7 +109,7 @@ fn the_steps_after_each_question_are_true_and_make_its_point() {
             println!("# {at}");
             for _ in 0..MAX_STEPS {
                 let view = store.view();
-                let caption = current_caption(&view).expect(&at).text();
+                let caption = view.caption().expect(&at).text();
                 let story = &view.throttled.insight.story;
                 let title = story.as_ref().map(|shown| heading(&shown.topic).text());
                 if title != told {

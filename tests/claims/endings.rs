@@ -13,7 +13,6 @@ use rand_pcg::Pcg64;
 use regex::Regex;
 
 use crate::session::{Store, View};
-use crate::ui::current_caption;
 
 use super::answers::{settled, step};
 use super::improvised::improvise;
@@ -25,7 +24,7 @@ pub(super) const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft]
 const STORIES_PER_RUN: usize = 6;
 
 pub(super) fn caption(store: &Store) -> String {
-    current_caption(&store.view()).unwrap_or_default().text()
+    store.view().caption().unwrap_or_default().text()
 }
 
 /// The caption, with what the panel adds if it is an outcome.

@@ -14,7 +14,6 @@ use rand_pcg::Pcg64;
 use crate::session::{Store, View};
 use crate::ui::cluster::views::meter_of;
 use crate::ui::cluster::views::static_html::SCREENS;
-use crate::ui::current_caption;
 use crate::words::rules::{Rule, explain_stop};
 use crate::words::systems::first_key;
 
@@ -253,7 +252,7 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
                 fault,
                 format!(
                     "{at}: {fault} in “{}”",
-                    current_caption(&view).unwrap_or_default().text()
+                    view.caption().unwrap_or_default().text()
                 ),
             );
         }

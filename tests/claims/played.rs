@@ -17,7 +17,6 @@ use glassraft_world::{Action, EventId, SystemKind, Workload};
 use crate::session::Store;
 use crate::texts::Voice;
 use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
-use crate::ui::current_caption;
 use crate::words;
 
 use super::lectures::lecture;
@@ -185,7 +184,7 @@ pub(super) fn check_shown(
 /// Checks the caption, and the narrator's sentence too if the caption of a stop has taken its place.
 fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     let view = store.view();
-    let Some(text) = current_caption(&view).map(|phrase| phrase.text()) else {
+    let Some(text) = view.caption().map(|phrase| phrase.text()) else {
         return;
     };
     let caption = view.throttled.caption.as_ref();

@@ -13,7 +13,6 @@ use scraper::Html;
 
 use crate::session::Store;
 use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
-use crate::ui::current_caption;
 use crate::words::rules::{Group, RuleWords as _};
 
 use super::marks::{self, element::texts};
@@ -142,7 +141,7 @@ fn a_stale_read_names_its_key_and_brings_it_into_the_catalogs() {
         NodeId::new(5).expect("it exists"),
         "etcdctl get b --consistency=s &",
     );
-    let caption = || current_caption(&store.view()).unwrap_or_default().text();
+    let caption = || store.view().caption().unwrap_or_default().text();
     for _ in 0..3 {
         if !caption().contains("stale") {
             store.step_still(true);
@@ -223,7 +222,7 @@ fn a_leader_backs_up_in_plain_words_beside_the_rejected_row() {
     store.type_still(NodeId::new(2).expect("it exists"), "restart n5");
     let mut captions = (0..12).map(|_| {
         store.step_still(true);
-        current_caption(&store.view()).unwrap_or_default().text()
+        store.view().caption().unwrap_or_default().text()
     });
     let caption = captions
         .find(|text| text.contains("goes back"))

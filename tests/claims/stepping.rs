@@ -13,7 +13,6 @@ use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemK
 
 use crate::session::Store;
 use crate::ui::cluster::views::meter_of;
-use crate::ui::current_caption;
 
 use super::alternatives::at_rest;
 use super::played::{Findings, check_shown};
@@ -74,7 +73,7 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
                 .trace()
                 .trigger(EventId(stop.frame.events - 1))
         });
-        let caption = current_caption(stop).expect(&case).text();
+        let caption = stop.caption().expect(&case).text();
         assert!(
             trigger == *id && caption.starts_with(&format!("{from}'s")),
             "{case}: {caption}"
@@ -88,7 +87,7 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
     for stop in stops.iter().rev() {
         let events = stop.frame.events;
         let meter = meter_of(stop, leader.node)
-            .unwrap_or_else(|| panic!("{case}: no meter at {:?}", current_caption(stop)));
+            .unwrap_or_else(|| panic!("{case}: no meter at {:?}", stop.caption()));
         let known = all
             .iter()
             .filter(|(id, _)| id.0 < events)
@@ -100,8 +99,8 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
         );
         let back = store.view();
         assert_eq!(
-            (back.frame.events, current_caption(&back)),
-            (events, current_caption(stop)),
+            (back.frame.events, back.caption()),
+            (events, stop.caption()),
             "{case}"
         );
         store.step_still(false);

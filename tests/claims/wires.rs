@@ -10,7 +10,6 @@ use scraper::{ElementRef, Html};
 
 use crate::session::Store;
 use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
-use crate::ui::current_caption;
 
 use super::marks::element::{attribute, inside, texts};
 use super::played::{Findings, check_picture};
@@ -182,7 +181,7 @@ fn the_crash_of_a_candidate_leaves_its_votes_in_the_picture() {
             "voted for n3"
         ]
     );
-    let caption = current_caption(&store.view()).unwrap().text();
+    let caption = store.view().caption().unwrap().text();
     assert!(
         caption.contains("of the 3 votes that it needed"),
         "{caption}"

@@ -240,6 +240,15 @@ pub fn without_view(fragment: &str) -> &str {
         .map_or(fragment, |(run, _)| run)
 }
 
+/// The link of the run that follows that of its lesson: `run=1.…` in `scene=NAME&pause=2&run=1.…`.
+#[must_use]
+pub fn run_in(fragment: &str) -> Option<&str> {
+    let start = [NAME, MODIFIED_NAME]
+        .iter()
+        .find_map(|name| fragment.find(&format!("&{name}=")))?;
+    Some(&fragment[start + 1..])
+}
+
 /// Adds the shown moment to a link.
 #[must_use]
 pub fn with_moment(fragment: &str, moment: Position) -> String {

@@ -97,7 +97,8 @@ pub fn read_session_of_size(input: &str, size: Size) -> Result<Session, ReadErro
         return Err(ReadError::Wrapped { line });
     }
     let whole = link::fragment_of(text);
-    let fragment = link::without_view(&whole);
+    let shown = link::without_view(&whole);
+    let fragment = link::run_in(shown).unwrap_or(shown);
     let recording = link::decode(fragment, Start::default()).map_err(ReadError::Link)?;
     Ok(Session {
         shown: link::split_moment(fragment).1,

@@ -4,19 +4,22 @@
 //! positions of each branch, `active` the number of the branch that was shown, `shown` the position
 //! in it (events and µs), and `typed` the lines typed at the console. `scenario` is a
 //! [`super::scenario`] with the actions of the active branch. Each other branch has a scenario of its
-//! own. A file without `branches` is a run of one branch.
+//! own. A file without `branches` is a run of one branch. If the run belongs to a lesson or a task, `material`
+//! is the link to that.
 
 use std::fmt::{self, Write};
 
 use serde::Deserialize;
 
 use glassraft_base::json::{Object, at_most};
+use glassraft_base::stdio::clean_text;
 use glassraft_run::{
     Branch, BranchError, BranchId, MAX_BRANCHES, Recording, RunPosition, SavedBranch, SavedBranches,
 };
 
 use super::behaviour::may_differ;
 use super::limits::{self, Size};
+use super::link;
 use super::position::Position;
 use super::scenario::{self, Scenario, ScenarioError, ScenarioFile, Versions, from_json, to_json};
 
@@ -47,6 +50,7 @@ pub struct Session {
     pub created_by: String,
     /// The user's notes; at most [`MAX_NOTES_BYTES`].
     pub notes: String,
+
     /// All branches. The active branch is the one that was shown.
     pub branches: SavedBranches,
     /// The position that was shown; `None` for the start of the run.
@@ -64,6 +68,7 @@ impl Session {
             name,
             created_by: String::new(),
             notes: String::new(),
+
             branches: SavedBranches::single(recording, ONLY_BRANCH),
             shown: None,
             typed: Vec::new(),
@@ -181,6 +186,8 @@ struct SessionFile {
     #[serde(default)]
     notes: String,
     #[serde(default)]
+    material: Option<String>,
+    #[serde(default)]
     shown: Option<[u64; 2]>,
     #[serde(default = "first_branch")]
     active: u32,
@@ -238,10 +245,22 @@ pub fn read(text: &str) -> Result<Session, SessionError> {
         name: file.name,
         created_by: file.created_by,
         notes: file.notes,
+
         branches,
         shown: file.shown.map(|[events, at]| Position { events, at }),
         typed: file.typed,
     })
+}
+
+/// The link to the lesson or the task that the text of a session names. `None` if it names none, or is no session.
+#[must_use]
+pub fn read_material(text: &str) -> Option<String> {
+    #[derive(Deserialize)]
+    struct Named {
+        material: Option<String>,
+    }
+
+    from_json::<Named>(&clean_text(text)).ok()?.material
 }
 
 fn check_versions(versions: &ScenarioVersions) -> Result<(), SessionError> {
@@ -266,7 +285,11 @@ fn check_lengths(file: &SessionFile) -> Result<(), SessionError> {
         .typed
         .iter()
         .map(|line| ("typed", line, MAX_TYPED_BYTES));
-    for (field, text, limit) in named.into_iter().chain(typed) {
+    let material = file
+        .material
+        .iter()
+        .map(|fragment| ("material", fragment, link::MAX_CHARS));
+    for (field, text, limit) in named.into_iter().chain(typed).chain(material) {
         if text.len() > limit {
             return Err(SessionError::TooLong { field, limit });
         }
@@ -343,6 +366,18 @@ pub fn check(session: &Session) -> Result<(), SessionError> {
 /// # Errors
 /// Writing to `out` fails.
 pub fn write(out: &mut impl Write, session: &Session) -> fmt::Result {
+    write_with_material(out, session, None)
+}
+
+/// Writes a session with the link to the lesson or the task in which its run was made, which has at most [`link::MAX_CHARS`].
+///
+/// # Errors
+/// Writing to `out` fails.
+pub fn write_with_material(
+    out: &mut impl Write,
+    session: &Session,
+    material: Option<&str>,
+) -> fmt::Result {
     let Session {
         name,
         created_by,
@@ -355,6 +390,9 @@ pub fn write(out: &mut impl Write, session: &Session) -> fmt::Result {
     writeln!(out, "\"name\": {},", to_json(name))?;
     writeln!(out, "\"created_by\": {},", to_json(created_by))?;
     writeln!(out, "\"notes\": {},", to_json(notes))?;
+    if let Some(fragment) = material {
+        writeln!(out, "\"material\": {},", to_json(&fragment))?;
+    }
     writeln!(out, "\"typed\": {},", to_json(typed))?;
     if let Some(Position { events, at }) = shown {
         writeln!(out, "\"shown\": [{events}, {at}],")?;

@@ -8,6 +8,7 @@
 
 mod action;
 mod choice;
+mod visits;
 
 use std::env;
 use std::ops::Range;

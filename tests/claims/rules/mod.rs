@@ -38,7 +38,6 @@ use glassraft_sample::sample_with;
 use glassraft_world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;
-use crate::ui::current_caption;
 use crate::words::keyed_writes;
 use crate::words::rules::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
@@ -409,7 +408,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         let view = store.view();
         let step = view.throttled.step.clone()?;
         let sentence = explain(&step, &view.setup).sentence;
-        let is_told = current_caption(&view)
+        let is_told = view.caption()
             == Some(if view.names_keys() {
                 keyed_writes::step(sentence, &step)
             } else {
@@ -433,7 +432,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         assert!(
             is_told != says_more || !has_run,
             "event {end}: {:?}",
-            current_caption(&view)
+            view.caption()
         );
     }
     let sentences = store.sentences();

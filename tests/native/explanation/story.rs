@@ -3,11 +3,11 @@
 use std::iter::successors;
 
 use glassraft_base::NodeId;
+
 use glassraft_explanation::stop::{
-    Count, Highlight, Meter, Stop, Verdict, acknowledged, next_stop, previous_stop,
+    Count, Highlight, Stop, Verdict, acknowledged, next_stop, previous_stop,
 };
 use glassraft_explanation::story::{Ahead, Stories, Story, StoryEvent, Topic};
-use glassraft_lessons::advance::begin_write;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Run, StepKind, systems};
 use glassraft_sample::sample_size;
@@ -192,14 +192,15 @@ fn an_election_can_be_called_off() {
     }
 }
 
-/// A write waits for the successor of a paused leader, and its story tells of links that are restored one by one.
+/// The successor of a paused leader gets the write.
 #[test]
-fn a_write_begins_at_a_running_leader() {
+fn the_story_of_a_write_tells_of_links_that_are_restored_one_by_one() {
     let (mut lab, paused) = settled(5);
     lab.type_line(paused, &format!("pause {paused}"));
-    begin_write(&mut lab.console, &mut lab.run, paused, "etcdctl put k dune");
-    let leader = story_at(&lab.run, u64::MAX).lines[0].nodes[0];
+    lab.run_for(5_000_000);
+    let leader = lab.run.frame().leader().unwrap().node;
     assert_ne!(leader, paused);
+    lab.request(leader, put("k", "dune"));
     lab.type_line(leader, &format!("partition {leader} | rest"));
     lab.type_line(leader, &format!("partition {leader} {paused} | rest"));
     assert_eq!(
@@ -413,24 +414,6 @@ fn a_recovery_interrupts_a_write() {
         assert!(
             story_events(&recovery).contains(&story_event),
             "{story_event:?} in {recovery:?}"
-        );
-    }
-}
-
-/// Right after an election, the write waits until no stop about the no-op entry is left.
-#[test]
-fn a_write_does_not_begin_among_the_stops_of_a_no_op() {
-    let mut lab = Lab::with_setup(Setup::default(), 7);
-    lab.until("there is a leader", |frame| frame.leader().is_some());
-    begin_write(&mut lab.console, &mut lab.run, n(1), "etcdctl put k dune");
-    let start = lab.run.trace().len();
-    lab.run_for(2_000_000);
-    for events in stops(&lab.run, start) {
-        let stop = Stop::around(&lab.run, EventId(events - 1)).unwrap();
-        assert!(
-            matches!(&stop.meter, Some(Meter::Entry(entry)) if entry.index() == 2),
-            "{:?}",
-            stop.highlights
         );
     }
 }

@@ -18,7 +18,7 @@ use crate::ui::cluster::quick_actions::ViewsWithActions;
 use crate::ui::cluster::rules::Catalogue;
 use crate::ui::cluster::tools::drawer::Drawer;
 use crate::ui::cluster::views::is_mesh;
-use crate::ui::cluster::what_happens_if::QuestionsDialog;
+use crate::ui::cluster::what_happens_if::{QUESTION_BUTTONS, QuestionsDialog};
 use crate::ui::cluster::why::WhyDialog;
 use crate::ui::exam::ExamPage;
 use crate::ui::exam::explore::ExplorePage;
@@ -100,10 +100,19 @@ fn Page() -> Html {
             move || drop((repetitions, listeners))
         });
     }
-    // A trace that is chosen under *Share* would otherwise open behind that dialog.
+    // What is opened from a dialog would otherwise appear behind it.
     let close = on_close.clone();
-    use_effect_with(screen == Screen::Trace, move |is_trace| {
-        if *is_trace {
+    let shown = use_view(|view| (std::mem::discriminant(&view.screen), view.run_key));
+    use_effect_with(shown, move |_| close.emit(()));
+    let close = on_close.clone();
+    let about_file = use_view(|view| {
+        view.notice
+            .clone()
+            .filter(|notice| notice.answers_opening())
+            .map(PtrEq)
+    });
+    use_effect_with(about_file, move |notice| {
+        if notice.is_some() {
             close.emit(());
         }
     });
@@ -120,6 +129,7 @@ fn Page() -> Html {
     let sends_to_phones = use_view(|view| {
         let is_open = view.class.opened().is_some();
         is_open
+            && view.screen.has_votes()
             && view.screen.shows_run()
             && (view.throttled.lesson.is_some() || view.shows_slide())
     });
@@ -261,6 +271,9 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
             KeyAction::OpenDialog(dialog) => on_dialog.emit(dialog),
             KeyAction::WriteDraft => client::send(&store, Request::Write),
             KeyAction::CloseForm => client::close_form(&store),
+            KeyAction::MoveAmongQuestions { onwards } => {
+                browser::move_focus(QUESTION_BUTTONS, onwards);
+            }
             KeyAction::LeaveField => browser::blur(),
         }
     })

@@ -22,5 +22,3 @@ mod shared;
 mod teach;
 
 pub(crate) use app::{App, AppProps};
-#[cfg(all(test, not(target_family = "wasm")))]
-pub(crate) use cluster::caption::current_caption;

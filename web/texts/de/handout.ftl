@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] Ein Client schreibt in einen Katalog, der auf { $nodes } { $system }-Knoten repliziert ist.
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] In welchem Bild antwortet der Primary mit OK?
-   *[other] In welchem Bild weiß der Leader erstmals, dass der Write committet ist?
-}
-
-# picture = picture { $number }
-picture = Bild { $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

@@ -46,8 +46,8 @@ present = Vortrag
 # present-hint = Show only the cluster view, with large text
 present-hint = Nur die Clusteransicht zeigen, mit großer Schrift
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = Vortrag beenden (Esc)
+# stop-presenting = Stop presenting (X)
+stop-presenting = Vortrag beenden (X)
 
 # share = Share
 share = Teilen
@@ -87,6 +87,9 @@ restart-hint = Diesen Lauf mit denselben Einstellungen, aber ohne deine Aktionen
 
 # run-before = Previous run
 run-before = Voriger Lauf
+
+# example = Example run
+example = Beispiellauf
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Den Lauf, der vor dem neuen offen war, mit allen Zweigen zurückholen

@@ -13,17 +13,20 @@ keys = Tastenkürzel
 # play-or-press = play or pause, or press the focused button
 play-or-press = abspielen, anhalten oder die fokussierte Schaltfläche drücken
 
+# darken = blank the screen
+darken = Bild ausblenden
+
 # step-forward = pause and step forward
 step-forward = anhalten, ein Schritt vor
 
 # step-back = pause and step back
 step-back = anhalten, ein Schritt zurück
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = Vortrag: ein einzelner Schritt statt einer Phase
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = zum Start / zum neuesten Moment
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = abspielen oder anhalten (Vortrag: Bild aus)
 
 # answer = answer a question in a lesson
 answer = eine Frage der Lektion beantworten
@@ -34,8 +37,8 @@ write-or-cut = Vortrag: Wert schreiben / Netz partitionieren
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = Vortrag: Leader abstürzen lassen / Knoten neu starten / Bild aus
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = im Vortrag: Wert eingeben / Fragen und Zeiten
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = Vortrag: Wert eingeben / Fragen und Fehler
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = Vortrag: Leader pausieren oder weiterlaufen lassen
@@ -45,6 +48,9 @@ start-anew = Vortrag: neuer Lauf / voriger Lauf
 
 # speaker = presenting: open the speaker view
 speaker = Vortrag: Referentenansicht öffnen
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = Vortrag: Bild anhalten / Vortrag beenden
 
 # change-speed = speed up / slow down
 change-speed = schneller / langsamer

@@ -45,3 +45,12 @@ run-before = holt den vorigen Lauf mit allen Zweigen zurück
 
 # step-write-key = write in steps
 step-write-key = schrittweise
+
+# time-moves = Playing
+time-moves = Läuft
+
+# time-waits = Waiting for you
+time-waits = Wartet auf dich
+
+# time-is-paused = Paused
+time-is-paused = Angehalten

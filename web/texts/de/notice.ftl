@@ -13,6 +13,12 @@ not-a-text = Die Datei lässt sich nicht öffnen: { $error }.
 # unreadable-file = The browser could not read this file.
 unreadable-file = Der Browser konnte diese Datei nicht lesen.
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = Diese Datei ist unvollständig, denn sie endet mitten in ihrem Inhalt. Speichere sie noch einmal oder lade sie erneut herunter.
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = Diese Datei enthält weder einen Lauf noch eine Lektion, eine Aufgabe oder einen Fortschritt, den Glassraft öffnen könnte. Exportierte Bilder und Ereignisse sind für andere Programme gedacht.
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Dieser Lauf stammt aus einer früheren Version von Glassraft. Manche seiner Anfragen werden jetzt anders beantwortet, er kann also anders verlaufen.
 
@@ -21,6 +27,9 @@ bad-scene = Diese Lektion lässt sich nicht abspielen. Zeile { $line }: { $reaso
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Diese Aufgabe lässt sich nicht öffnen. Zeile { $line }: { $reason }.
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = Die Lektion hat sich geändert, seit dieser Lauf in ihr entstanden ist. Deshalb wird er ohne sie gezeigt.
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = Deine letzte Sitzung ({ $saved }) wurde wiederhergestellt.
@@ -42,6 +51,12 @@ watched-only = Bei { $parent } kannst du nur zusehen, deshalb hat deine Aktion i
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = { $promise } wurde verletzt: { $evidence }.
+
+# answer-first = Choose an answer first.
+answer-first = Wähle zuerst eine Antwort.
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = Drücke X, um den Vortrag zu beenden.
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = Die Verbindung zum Cluster ist abgerissen, du siehst also seinen letzten bekannten Zustand. Lade die Seite neu, um dich wieder zu verbinden.

@@ -7,6 +7,9 @@ invitation = Füge hier Namen und Links ein oder lege eine Tabelle, ein ZIP-Arch
 # opened = Selected: { $files }
 opened = Ausgewählt: { $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } ist deine Aufgabenstellung. Öffne jetzt, was der Kurs abgegeben hat.
+
 # open-files = Open files
 open-files = Dateien öffnen
 

@@ -68,10 +68,10 @@ tap-node = { $node } antippen
 # it-restarts = to restart it.
 it-restarts = für den Neustart.
 
-# send-write = Send the write
+# send-write = Send a write
 send-write = Write senden
 
-# send-read = Send the read
+# send-read = Send a read
 send-read = Read senden
 
 # hand-over = Hand over

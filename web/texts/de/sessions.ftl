@@ -28,12 +28,6 @@ save = Speichern
 # save-hint = Save this session in this browser
 save-hint = Sitzung in diesem Browser speichern
 
-# import = Import…
-import = Importieren …
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = Eine Sitzung, ein Szenario oder einen Link aus einer Datei in diese Liste aufnehmen
-
 # named = Saved
 named = Gespeichert
 
@@ -99,9 +93,6 @@ button-hint = { $button }: { $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = Als „{ $name }“ gespeichert.
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = Als „{ $name }“ importiert. Du kannst die Sitzung aus der Liste öffnen.
-
 # exists = A session named “{ $name }” already exists.
 exists = Eine Sitzung namens „{ $name }“ gibt es schon.
 
@@ -143,12 +134,6 @@ invalid = Diese Sitzung ist beschädigt und lässt sich nicht öffnen: { $error 
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = Diese Sitzung ist beschädigt und lässt sich nicht öffnen, weil ihr Inhalt kein Text ist.
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = Import nicht möglich: { $error }.
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = Die Datei lässt sich nicht importieren, weil der Browser sie nicht lesen konnte.
 
 # database-error = The browser's database reported an error. { $error }
 database-error = Die Datenbank des Browsers meldet einen Fehler. { $error }

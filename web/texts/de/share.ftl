@@ -4,6 +4,9 @@ link = Link
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = Der Link enthält den Aufbau, den Seed und jede Aktion. Um einen bestimmten Moment zu teilen, halte zuerst dort an.
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = Der Link öffnet diese Seite so, wie sie jetzt ist.
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = Die App wurde aus einer Datei geöffnet, daher funktioniert dieser Link nur auf diesem Rechner. Anderswo hängst du den Teil ab # an die Adresse einer beliebigen Kopie von Glassraft an.
 
@@ -43,8 +46,8 @@ open-whole-page = In Glassraft öffnen
 # pictures = Image
 pictures = Bild
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = Die Clusteransicht in diesem Moment, im aktuellen Design.
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = Was in diesem Moment zu sehen ist, im aktuellen Farbschema.
 
 # picture = A simulated cluster
 picture = Ein simulierter Cluster
@@ -61,14 +64,14 @@ picture-moment = { $events ->
 # files = File
 files = Datei
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = Eine JSON-Datei mit dem Aufbau, dem Seed und jeder Aktion.
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = Die Datei enthält den Lauf mit allen Zweigen und öffnet sich an diesem Moment.
 
 # save = Save run
 save = Lauf speichern
 
-# open = Open run…
-open = Lauf öffnen …
+# open = Open a file…
+open = Datei öffnen …
 
 # console-files = Console files
 console-files = Konsolendateien

@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = Aufgabe verlassen
 
-# left = You have left the task, but you can keep using its cluster.
-left = Du hast die Aufgabe verlassen, kannst ihren Cluster aber weiter nutzen.
-
-# back = Back to task
-back = Zurück zur Aufgabe
-
 # in-topic = Task: { $topic }
 in-topic = Aufgabe: { $topic }
 
@@ -27,6 +21,12 @@ goal-holds = Erfüllt: { $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = Nicht erfüllt: { $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = Nicht mehr möglich: { $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = Von hier aus lässt sich die Aufgabe nicht mehr lösen. Mach etwas rückgängig, geh einen Schritt zurück oder beginne von vorn.
 
 # hint = Hint
 hint = Hinweis

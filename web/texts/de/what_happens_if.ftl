@@ -1,8 +1,8 @@
 # title = What happens if …
 title = Was passiert, wenn …
 
-# more = More questions and timing
-more = Weitere Fragen und Zeiten
+# more = More questions and faults
+more = Weitere Fragen und Fehler
 
 # crashes = Crashes
 crashes = Abstürze
@@ -126,6 +126,9 @@ refused = Das geht im jetzigen Zustand des Clusters nicht: { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Einen neuen Cluster mit so vielen Knoten starten:
+
+# more-faults = Other faults and timing
+more-faults = Weitere Fehler und Timing
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = der Primary mitten in einem Write abstürzt?

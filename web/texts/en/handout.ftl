@@ -22,11 +22,6 @@ write-intro = { $nodes ->
     [one] A client writes to the catalog of a single { $system } node.
    *[other] A client writes to a catalog that is replicated across { $nodes } { $system } nodes.
 }
-when-ok = { $system ->
-    [redis] In which picture does the primary reply OK?
-   *[other] In which picture does the leader first know that the write is committed?
-}
-picture = picture { $number }
 remember = { $system ->
     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

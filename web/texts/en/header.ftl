@@ -25,7 +25,7 @@ back-to-live-cluster = Back to live cluster
 # Buttons
 present = Present
 present-hint = Show only the cluster view, with large text
-stop-presenting = Stop presenting (Esc)
+stop-presenting = Stop presenting (X)
 share = Share
 share-hint = Share this run as a link, image, video, handout or file
 help = Shortcuts and legend
@@ -43,6 +43,7 @@ new-run-hint = Start over with the default settings and a new seed
 restart = Restart run
 restart-hint = Restart this run with the same settings, but without your actions
 run-before = Previous run
+example = Example run
 run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 voice = Wording
 technical-voice = Raft's terms

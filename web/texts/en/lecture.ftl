@@ -23,3 +23,6 @@ wake-key = resume { $node }
 # Follows the name of a key.
 run-before = brings back the previous run, with all its branches
 step-write-key = write in steps
+time-moves = Playing
+time-waits = Waiting for you
+time-is-paused = Paused

@@ -8,9 +8,12 @@ bad-link = { CAPITAL($error) }. A new run was started instead.
 ignored-link = { CAPITAL($error) }. The current run will continue.
 not-a-text = The file cannot be opened: { $error }.
 unreadable-file = The browser could not read this file.
+incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
 older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
 bad-task = This task cannot be opened. Line { $line }: { $reason }.
+lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
 
 # The last session
 restored = Your last session, from { $saved }, has been restored.
@@ -23,6 +26,8 @@ past-changed = You changed the past, which started the branch “{ $branch }”.
 watched-only = You can only watch { $parent }, so your action started { $branch } in this tab.
 # $promise is the name of a property, such as Election Safety.
 promise-broken = { $promise } was violated: { $evidence }.
+answer-first = Choose an answer first.
+how-to-stop-presenting = Press X to stop presenting.
 
 # The process that runs the cluster, or counts votes
 disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.

@@ -3,6 +3,7 @@
 links = Students' links
 invitation = Paste names and links here, or drop a spreadsheet, a ZIP archive or a folder.
 opened = Selected: { $files }
+only-task = { $file } is what you have set the class. Now open what the class has handed in.
 open-files = Open files
 open-folder = Open folder
 check = Check

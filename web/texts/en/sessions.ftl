@@ -13,8 +13,6 @@ name-example = Lecture 4: elections
 name-hint = The session is saved with all its branches and your current position
 save = Save
 save-hint = Save this session in this browser
-import = Import…
-import-hint = Add a session, scenario or link from a file to this list
 
 # The list
 named = Saved
@@ -48,7 +46,6 @@ button-hint = { $button }: { $session }
 
 # What was done, with its button
 was-saved = Saved as “{ $name }”.
-was-imported = Imported as “{ $name }”. You can open it from the list.
 exists = A session named “{ $name }” already exists.
 replace = Replace
 was-deleted = Deleted “{ $name }”.
@@ -67,6 +64,4 @@ name-taken = Another session is already named “{ $name }”.
 not-found = This session has been deleted.
 invalid = This session is damaged and cannot be opened: { $error }. You can still export it.
 not-a-text = This session is damaged and cannot be opened, because its contents are not text.
-not-imported = The file cannot be imported: { $error }.
-unreadable-file = The file cannot be imported because the browser could not read it.
 database-error = The browser's database reported an error. { $error }

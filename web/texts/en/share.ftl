@@ -3,6 +3,7 @@
 # As a link
 link = Link
 link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
+link-to-screen = The link opens this screen as it is now.
 link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-too-long = This run has too many actions to fit in a link. Save it as a file instead.
 link-length = { $count } characters
@@ -20,7 +21,7 @@ open-whole-page = Open in Glassraft
 
 # As a picture
 pictures = Image
-pictures-note = The cluster view at this moment, in the current theme.
+pictures-note = What is shown at this moment, in the current theme.
 picture = A simulated cluster
 picture-moment = { $events ->
     [one] Glassraft at { $seconds } s, after 1 event
@@ -29,9 +30,9 @@ picture-moment = { $events ->
 
 # As a file
 files = File
-files-note = A JSON file with the setup, the seed and every action.
+files-note = The file has the run with all its branches, and opens at this moment.
 save = Save run
-open = Open run…
+open = Open a file…
 
 # Files of the console
 console-files = Console files

@@ -2,8 +2,6 @@
 
 # Before the title of a task.
 leave = Leave task
-left = You have left the task, but you can keep using its cluster.
-back = Back to task
 
 in-topic = Task: { $topic }
 own = Task
@@ -17,6 +15,8 @@ holding = { $count ->
 # How a screen reader announces a goal
 goal-holds = Met: { $goal }
 goal-open = Not met: { $goal }
+goal-lost = No longer possible: { $goal }
+lost = The task can no longer be solved from here. Undo, step back or start over.
 
 hint = Hint
 show-hint = Show hint

@@ -1,7 +1,7 @@
 # "What happens if …". Each question continues the title, and none hints at its answer.
 
 title = What happens if …
-more = More questions and timing
+more = More questions and faults
 crashes = Crashes
 network = Network and elections
 clients = Clients and members
@@ -45,6 +45,7 @@ refused = This does not work in the current state of the cluster: { $reason }
 
 # It is followed by a button for each size.
 new-size = Start a new cluster with this many nodes:
+more-faults = Other faults and timing
 primary-mid-write = the primary crashes during a write?
 links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
 ask-of = Ask the same of

@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] Un cliente escribe en un catálogo replicado en { $nodes } nodos de { $system }.
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] ¿En qué imagen responde OK el primario?
-   *[other] ¿En qué imagen sabe el líder por primera vez que la escritura está confirmada?
-}
-
-# picture = picture { $number }
-picture = imagen { $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

@@ -46,8 +46,8 @@ present = Presentar
 # present-hint = Show only the cluster view, with large text
 present-hint = Mostrar solo la vista del clúster, con letra grande
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = Dejar de presentar (Esc)
+# stop-presenting = Stop presenting (X)
+stop-presenting = Dejar de presentar (X)
 
 # share = Share
 share = Compartir
@@ -90,6 +90,9 @@ restart-hint = Reiniciar esta ejecución con los mismos ajustes, pero sin tus ac
 
 # run-before = Previous run
 run-before = La anterior
+
+# example = Example run
+example = Ejecución de ejemplo
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Recuperar, con todas sus ramas, la ejecución que estaba abierta antes de empezar otra

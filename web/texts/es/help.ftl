@@ -13,17 +13,20 @@ keys = Atajos de teclado
 # play-or-press = play or pause, or press the focused button
 play-or-press = reproducir o pausar, o pulsar el botón enfocado
 
+# darken = blank the screen
+darken = apagar la pantalla
+
 # step-forward = pause and step forward
 step-forward = pausar y avanzar un paso
 
 # step-back = pause and step back
 step-back = pausar y retroceder un paso
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = al presentar: dar un solo paso en vez de una fase
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = ir al inicio / al último momento
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = reproducir o pausar (al presentar: apagar la pantalla)
 
 # answer = answer a question in a lesson
 answer = responder una pregunta de una lección
@@ -34,8 +37,8 @@ write-or-cut = al presentar: escribir un valor / particionar la red
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = al presentar: tumbar al líder / reiniciar un nodo / apagar la pantalla
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = al presentar: escribir un valor / preguntas y tiempos
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = al presentar: escribir un valor / preguntas y fallos
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = al presentar: pausar o reanudar al líder
@@ -45,6 +48,9 @@ start-anew = al presentar: ejecución nueva / anterior
 
 # speaker = presenting: open the speaker view
 speaker = al presentar: abrir la vista del presentador
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = al presentar: congelar la imagen / dejar de presentar
 
 # change-speed = speed up / slow down
 change-speed = acelerar / frenar

@@ -45,3 +45,12 @@ run-before = recupera la ejecución anterior, con todas sus ramas
 
 # step-write-key = write in steps
 step-write-key = paso a paso
+
+# time-moves = Playing
+time-moves = En marcha
+
+# time-waits = Waiting for you
+time-waits = Esperándote
+
+# time-is-paused = Paused
+time-is-paused = En pausa

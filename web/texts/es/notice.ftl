@@ -13,6 +13,12 @@ not-a-text = No se puede abrir el archivo: { $error }.
 # unreadable-file = The browser could not read this file.
 unreadable-file = El navegador no pudo leer este archivo.
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = Este archivo está incompleto, porque termina a mitad de su contenido. Guárdalo o descárgalo de nuevo.
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = Este archivo no contiene ninguna ejecución, lección, tarea ni progreso que Glassraft pueda abrir. Las imágenes y los eventos exportados son para otros programas.
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Esta ejecución se grabó con una versión anterior de Glassraft. En esta versión, algunas de sus peticiones reciben otras respuestas, así que puede desarrollarse de otro modo.
 
@@ -21,6 +27,9 @@ bad-scene = No se puede reproducir esta lección. Línea { $line }: { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = No se puede abrir esta tarea. Línea { $line }: { $reason }.
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = La lección ha cambiado desde que se hizo en ella esta ejecución, así que la ejecución se muestra sola.
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = Se ha restaurado tu última sesión ({ $saved }).
@@ -42,6 +51,12 @@ watched-only = Solo puedes observar { $parent }, así que tu acción ha creado {
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = Se violó la propiedad «{ $promise }»: { $evidence }.
+
+# answer-first = Choose an answer first.
+answer-first = Elige primero una respuesta.
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = Pulsa X para dejar de presentar.
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = Se perdió la conexión con el clúster, así que ves su último estado conocido. Recarga la página para volver a conectar.

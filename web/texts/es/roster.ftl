@@ -7,6 +7,9 @@ invitation = Pega aquí nombres y enlaces, o suelta una hoja de cálculo, un arc
 # opened = Selected: { $files }
 opened = Selección: { $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } es lo que has encargado a la clase. Abre ahora lo que la clase ha entregado.
+
 # open-files = Open files
 open-files = Abrir archivos
 

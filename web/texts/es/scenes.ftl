@@ -68,11 +68,11 @@ tap-node = Toca { $node }
 # it-restarts = to restart it.
 it-restarts = para reiniciarlo.
 
-# send-write = Send the write
-send-write = Enviar escritura
+# send-write = Send a write
+send-write = Enviar una escritura
 
-# send-read = Send the read
-send-read = Enviar lectura
+# send-read = Send a read
+send-read = Enviar una lectura
 
 # hand-over = Hand over
 hand-over = Ceder el mando

@@ -28,12 +28,6 @@ save = Guardar
 # save-hint = Save this session in this browser
 save-hint = Guardar esta sesión en este navegador
 
-# import = Import…
-import = Importar…
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = Añadir a esta lista una sesión, un escenario o un enlace desde un archivo
-
 # named = Saved
 named = Guardadas
 
@@ -102,9 +96,6 @@ button-hint = { $button }: { $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = Guardada como «{ $name }».
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = Importada como «{ $name }». Puedes abrirla desde la lista.
-
 # exists = A session named “{ $name }” already exists.
 exists = Ya existe una sesión llamada «{ $name }».
 
@@ -146,12 +137,6 @@ invalid = Esta sesión está dañada y no se puede abrir: { $error }. Aún puede
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = Esta sesión está dañada y no se puede abrir porque su contenido no es texto.
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = No se puede importar el archivo: { $error }.
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = No se puede importar el archivo porque el navegador no pudo leerlo.
 
 # database-error = The browser's database reported an error. { $error }
 database-error = La base de datos del navegador devolvió un error. { $error }

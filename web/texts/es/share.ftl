@@ -4,6 +4,9 @@ link = Enlace
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = El enlace contiene la configuración, la semilla y todas las acciones. Para compartir un momento concreto, pausa antes en él.
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = El enlace abre esta pantalla tal como está ahora.
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = La aplicación se abrió desde un archivo, así que este enlace solo funciona en este equipo. Para usarlo en otro, añade la parte que empieza en # a la dirección de cualquier otra copia de Glassraft.
 
@@ -43,8 +46,8 @@ open-whole-page = Abrir en Glassraft
 # pictures = Image
 pictures = Imagen
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = La vista del clúster en este momento, con el tema actual.
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = Lo que se ve en este momento, con el tema actual.
 
 # picture = A simulated cluster
 picture = Un clúster simulado
@@ -61,14 +64,14 @@ picture-moment = { $events ->
 # files = File
 files = Archivo
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = Un archivo JSON con la configuración, la semilla y todas las acciones.
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = El archivo contiene la ejecución con todas sus ramas y se abre en este momento.
 
 # save = Save run
 save = Guardar
 
-# open = Open run…
-open = Abrir…
+# open = Open a file…
+open = Abrir un archivo…
 
 # console-files = Console files
 console-files = Archivos de consola

@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = Dejar la tarea
 
-# left = You have left the task, but you can keep using its cluster.
-left = Has dejado la tarea, pero puedes seguir usando su clúster.
-
-# back = Back to task
-back = Volver a la tarea
-
 # in-topic = Task: { $topic }
 in-topic = Tarea: { $topic }
 
@@ -30,6 +24,12 @@ goal-holds = Se cumple: { $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = No se cumple: { $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = Ya no es posible: { $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = Desde aquí ya no se puede resolver la tarea. Deshaz, retrocede o empieza de nuevo.
 
 # hint = Hint
 hint = Pista

@@ -1,8 +1,8 @@
 # title = What happens if …
 title = ¿Qué pasa si…
 
-# more = More questions and timing
-more = Más preguntas y tiempos
+# more = More questions and faults
+more = Más preguntas y fallos
 
 # crashes = Crashes
 crashes = Caídas
@@ -126,6 +126,9 @@ refused = Esto no funciona en el estado actual del clúster: { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar un clúster nuevo con este número de nodos:
+
+# more-faults = Other faults and timing
+more-faults = Otros fallos y tiempos
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = el primario se cae en mitad de una escritura?

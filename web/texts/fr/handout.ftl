@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] Un client écrit dans un catalogue répliqué sur { $nodes } nœuds { $system }.
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] Sur quelle image le primaire répond-il OK ?
-   *[other] À partir de quelle image le leader sait-il que l’écriture est validée ?
-}
-
-# picture = picture { $number }
-picture = image { $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

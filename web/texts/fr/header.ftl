@@ -46,8 +46,8 @@ present = Projeter
 # present-hint = Show only the cluster view, with large text
 present-hint = N’afficher que la vue du cluster, en gros caractères
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = Ne plus projeter (Échap)
+# stop-presenting = Stop presenting (X)
+stop-presenting = Ne plus projeter (X)
 
 # share = Share
 share = Partager
@@ -90,6 +90,9 @@ restart-hint = Recommencer cette exécution avec les mêmes réglages, mais sans
 
 # run-before = Previous run
 run-before = Exécution d’avant
+
+# example = Example run
+example = Exemple d’exécution
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Retrouver l’exécution précédente, avec toutes ses branches

@@ -13,17 +13,20 @@ keys = Raccourcis clavier
 # play-or-press = play or pause, or press the focused button
 play-or-press = lancer ou mettre en pause, ou activer le bouton sélectionné
 
+# darken = blank the screen
+darken = masquer l’écran
+
 # step-forward = pause and step forward
 step-forward = mettre en pause et avancer d’un pas
 
 # step-back = pause and step back
 step-back = mettre en pause et reculer d’un pas
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = projection : avancer d’un seul pas au lieu d’une phase
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = aller au début / au moment le plus récent
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = lancer ou mettre en pause (projection : écran noir)
 
 # answer = answer a question in a lesson
 answer = répondre à une question d’une leçon
@@ -34,8 +37,8 @@ write-or-cut = projection : écrire une valeur / partitionner le réseau
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = projection : tuer le leader / redémarrer un nœud / écran noir
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = en présentation : saisir une valeur / questions et délais
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = projection : saisir une valeur / questions et pannes
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = projection : suspendre ou relancer le leader
@@ -45,6 +48,9 @@ start-anew = projection : nouvelle exécution / exécution d’avant
 
 # speaker = presenting: open the speaker view
 speaker = projection : ouvrir le mode présentateur
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = projection : figer l’image / ne plus projeter
 
 # change-speed = speed up / slow down
 change-speed = accélérer / ralentir

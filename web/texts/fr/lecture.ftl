@@ -45,3 +45,12 @@ run-before = ramène l’exécution d’avant, avec toutes ses branches
 
 # step-write-key = write in steps
 step-write-key = pas à pas
+
+# time-moves = Playing
+time-moves = En cours
+
+# time-waits = Waiting for you
+time-waits = En attente
+
+# time-is-paused = Paused
+time-is-paused = En pause

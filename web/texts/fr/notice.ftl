@@ -13,6 +13,12 @@ not-a-text = Impossible d’ouvrir le fichier : { $error }.
 # unreadable-file = The browser could not read this file.
 unreadable-file = Le navigateur n’a pas pu lire ce fichier.
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = Ce fichier est incomplet, car il s’arrête au milieu de son contenu. Enregistrez-le ou téléchargez-le à nouveau.
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = Ce fichier ne contient ni exécution, ni leçon, ni défi, ni progression que Glassraft puisse ouvrir. Les images et les événements exportés sont destinés à d’autres programmes.
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Cette exécution a été enregistrée par une version antérieure de Glassraft. Certaines de ses requêtes reçoivent une autre réponse dans cette version ; elle peut donc se dérouler autrement.
 
@@ -21,6 +27,9 @@ bad-scene = Impossible de jouer cette leçon. Ligne { $line } : { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Impossible d’ouvrir cet exercice. Ligne { $line } : { $reason }.
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = La leçon a changé depuis que cette exécution y a été faite ; l’exécution est donc affichée seule.
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = Votre dernière session ({ $saved }) a été restaurée.
@@ -42,6 +51,12 @@ watched-only = Vous ne pouvez qu’observer { $parent } ; votre action a donc c
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = La propriété « { $promise } » a été violée : { $evidence }.
+
+# answer-first = Choose an answer first.
+answer-first = Choisissez d’abord une réponse.
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = Appuyez sur X pour ne plus projeter.
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = La connexion au cluster est perdue : vous voyez son dernier état connu. Rechargez la page pour vous reconnecter.

@@ -7,6 +7,9 @@ invitation = Collez ici des noms et des liens, ou déposez un tableau, une archi
 # opened = Selected: { $files }
 opened = Sélection : { $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } est le travail que vous avez donné. Ouvrez maintenant ce que la classe a rendu.
+
 # open-files = Open files
 open-files = Ouvrir des fichiers
 

@@ -68,11 +68,11 @@ tap-node = Touchez { $node }
 # it-restarts = to restart it.
 it-restarts = pour le relancer.
 
-# send-write = Send the write
-send-write = Envoyer l’écriture
+# send-write = Send a write
+send-write = Envoyer une écriture
 
-# send-read = Send the read
-send-read = Envoyer la lecture
+# send-read = Send a read
+send-read = Envoyer une lecture
 
 # hand-over = Hand over
 hand-over = Passer la main

@@ -28,12 +28,6 @@ save = Enregistrer
 # save-hint = Save this session in this browser
 save-hint = Enregistrer la session dans ce navigateur
 
-# import = Import…
-import = Importer…
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = Ajouter à cette liste une session, un scénario ou un lien depuis un fichier
-
 # named = Saved
 named = Enregistrées
 
@@ -102,9 +96,6 @@ button-hint = { $button } : { $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = « { $name } » enregistrée.
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = Importée sous le nom « { $name } ». Vous pouvez l’ouvrir depuis la liste.
-
 # exists = A session named “{ $name }” already exists.
 exists = Une session nommée « { $name } » existe déjà.
 
@@ -146,12 +137,6 @@ invalid = Cette session est endommagée et ne peut pas être ouverte : { $error
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = Cette session est endommagée et ne peut pas être ouverte, car son contenu n’est pas du texte.
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = Impossible d’importer le fichier : { $error }.
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = Impossible d’importer le fichier, car le navigateur n’a pas pu le lire.
 
 # database-error = The browser's database reported an error. { $error }
 database-error = La base de données du navigateur a signalé une erreur. { $error }

@@ -4,6 +4,9 @@ link = Lien
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = Le lien contient la configuration, la graine et toutes les actions. Pour partager un moment précis, mettez d’abord en pause à ce moment.
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = Le lien ouvre cet écran tel qu’il est maintenant.
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = L’application a été ouverte depuis un fichier ; ce lien ne fonctionne donc que sur cet ordinateur. Pour l’utiliser ailleurs, ajoutez la partie qui commence par # à l’adresse de toute autre copie de Glassraft.
 
@@ -43,8 +46,8 @@ open-whole-page = Ouvrir dans Glassraft
 # pictures = Image
 pictures = Image
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = La vue du cluster à ce moment, dans le thème actuel.
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = Ce qui est affiché à cet instant, dans le thème actuel.
 
 # picture = A simulated cluster
 picture = Un cluster simulé
@@ -61,14 +64,14 @@ picture-moment = { $events ->
 # files = File
 files = Fichier
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = Un fichier JSON avec la configuration, la graine et toutes les actions.
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = Le fichier contient l’exécution avec toutes ses branches, et s’ouvre à cet instant.
 
 # save = Save run
 save = Enregistrer
 
-# open = Open run…
-open = Ouvrir…
+# open = Open a file…
+open = Ouvrir un fichier…
 
 # console-files = Console files
 console-files = Fichiers de console

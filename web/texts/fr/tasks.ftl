@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = Quitter
 
-# left = You have left the task, but you can keep using its cluster.
-left = Vous avez quitté l’exercice, mais son cluster reste à votre disposition.
-
-# back = Back to task
-back = Retour à l’exercice
-
 # in-topic = Task: { $topic }
 in-topic = Exercice : { $topic }
 
@@ -30,6 +24,12 @@ goal-holds = Atteint : { $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = Non atteint : { $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = Désormais impossible : { $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = Le défi ne peut plus être résolu à partir d’ici. Annulez, revenez en arrière ou recommencez.
 
 # hint = Hint
 hint = Indice

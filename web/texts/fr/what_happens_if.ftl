@@ -1,8 +1,8 @@
 # title = What happens if …
 title = Que se passe-t-il si…
 
-# more = More questions and timing
-more = Autres questions et délais
+# more = More questions and faults
+more = Autres questions et pannes
 
 # crashes = Crashes
 crashes = Pannes
@@ -126,6 +126,9 @@ refused = Cela ne fonctionne pas dans l’état actuel du cluster : { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Démarrer un nouveau cluster avec ce nombre de nœuds :
+
+# more-faults = Other faults and timing
+more-faults = Autres pannes et délais
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = le primaire tombe en panne au milieu d’une écriture ?

@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] クライアントが、{ $nodes }台の{ $system }ノードに複製されたカタログに書き込みます。
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] プライマリがOKを返すのは、どの図ですか？
-   *[other] 書き込みがコミットされたとリーダーが初めて知るのは、どの図ですか？
-}
-
-# picture = picture { $number }
-picture = 図{ $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

@@ -43,8 +43,8 @@ present = 発表
 # present-hint = Show only the cluster view, with large text
 present-hint = クラスタービューだけを大きな文字で表示
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = 発表を終了（Esc）
+# stop-presenting = Stop presenting (X)
+stop-presenting = 発表を終了（X）
 
 # share = Share
 share = 共有
@@ -84,6 +84,9 @@ restart-hint = 設定はそのままで、操作を消して実行をやり直�
 
 # run-before = Previous run
 run-before = 前の実行
+
+# example = Example run
+example = 実行例
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = 新規実行の前に開いていた実行を、すべての分岐ごと復元します

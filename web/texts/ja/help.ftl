@@ -13,17 +13,20 @@ keys = キー操作
 # play-or-press = play or pause, or press the focused button
 play-or-press = 再生／一時停止、またはフォーカス中のボタンを押す
 
+# darken = blank the screen
+darken = 画面を暗くする
+
 # step-forward = pause and step forward
 step-forward = 一時停止して1つ進む
 
 # step-back = pause and step back
 step-back = 一時停止して1つ戻る
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = 発表中：フェーズではなく1ステップずつ進む
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = 最初へ／最新の時点へ
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = 再生／一時停止（発表中は暗転）
 
 # answer = answer a question in a lesson
 answer = レッスンの問題に答える
@@ -34,8 +37,8 @@ write-or-cut = 発表中：値を書く／ネットワークを分断
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = 発表中：リーダーを落とす／ノードを再起動／暗転
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = 発表中：値を入力 / 質問とタイミング
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = 発表中：値を入力 / 質問と障害
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = 発表中：リーダーを一時停止または再開
@@ -45,6 +48,9 @@ start-anew = 発表中：新規実行／前の実行
 
 # speaker = presenting: open the speaker view
 speaker = 発表中：発表者ビューを開く
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = 発表中：画面を止める / 発表を終了
 
 # change-speed = speed up / slow down
 change-speed = 速く／遅く

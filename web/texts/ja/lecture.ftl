@@ -45,3 +45,12 @@ run-before = 前の実行をすべての分岐ごと復元
 
 # step-write-key = write in steps
 step-write-key = ステップ実行
+
+# time-moves = Playing
+time-moves = 再生中
+
+# time-waits = Waiting for you
+time-waits = 操作待ち
+
+# time-is-paused = Paused
+time-is-paused = 一時停止中

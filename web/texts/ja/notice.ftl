@@ -13,6 +13,12 @@ not-a-text = ファイルを開けません：{ $error }。
 # unreadable-file = The browser could not read this file.
 unreadable-file = ブラウザーがこのファイルを読み取れませんでした。
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = このファイルは内容の途中で終わっているため、不完全です。もう一度保存またはダウンロードしてください。
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = このファイルには、Glassraft で開ける実行、レッスン、課題、進捗のいずれも含まれていません。エクスポートした画像やイベントは、ほかのプログラム向けのものです。
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = この実行は以前のバージョンのGlassraftで記録されました。このバージョンでは一部の要求への応答が異なるため、展開が変わることがあります。
 
@@ -21,6 +27,9 @@ bad-scene = このレッスンは再生できません。{ $line }行目：{ $re
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = この課題は開けません。{ $line }行目：{ $reason }。
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = この実行が作られたあとにレッスンが変更されたため、実行だけを表示しています。
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = 前回のセッション（{ $saved }）を復元しました。
@@ -42,6 +51,12 @@ watched-only = { $parent }は閲覧専用なので、この操作でタブ内に
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = { $promise }に違反しました：{ $evidence }。
+
+# answer-first = Choose an answer first.
+answer-first = 先に答えを選んでください。
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = 発表を終了するには X を押してください。
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = クラスターとの接続が切れたため、最後に確認できた状態を表示しています。再接続するにはページを再読み込みしてください。

@@ -7,6 +7,9 @@ invitation = 名前とリンクをここに貼り付けるか、表計算ファ�
 # opened = Selected: { $files }
 opened = 選択中：{ $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } はクラスに出した課題です。次に、クラスの提出物を開いてください。
+
 # open-files = Open files
 open-files = ファイルを開く
 

@@ -65,10 +65,10 @@ tap-node = { $node }をタップで
 # it-restarts = to restart it.
 it-restarts = 再起動します。
 
-# send-write = Send the write
+# send-write = Send a write
 send-write = 書き込みを送る
 
-# send-read = Send the read
+# send-read = Send a read
 send-read = 読み取りを送る
 
 # hand-over = Hand over

@@ -28,12 +28,6 @@ save = 保存
 # save-hint = Save this session in this browser
 save-hint = セッションをこのブラウザーに保存
 
-# import = Import…
-import = インポート…
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = ファイルからセッション、シナリオ、リンクをこの一覧に追加します
-
 # named = Saved
 named = 保存済み
 
@@ -89,9 +83,6 @@ button-hint = { $button }：{ $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = 「{ $name }」を保存しました。
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = 「{ $name }」としてインポートしました。一覧から開けます。
-
 # exists = A session named “{ $name }” already exists.
 exists = 「{ $name }」というセッションはすでにあります。
 
@@ -133,12 +124,6 @@ invalid = このセッションは破損していて開けません：{ $error }
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = このセッションは内容がテキストではなく、破損しているため開けません。
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = ファイルをインポートできません：{ $error }。
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = ブラウザーがファイルを読み取れなかったため、インポートできません。
 
 # database-error = The browser's database reported an error. { $error }
 database-error = ブラウザーのデータベースでエラーが発生しました。{ $error }

@@ -4,6 +4,9 @@ link = リンク
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = リンクには設定、シード、すべての操作が含まれます。特定の時点を共有するには、先にそこで一時停止してください。
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = このリンクは、この画面を現在の状態で開きます。
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = アプリをファイルから開いているため、このリンクはこのコンピューターでしか使えません。他の場所で使うには、#以降の部分を別のGlassraftのアドレスの末尾に付けてください。
 
@@ -43,8 +46,8 @@ open-whole-page = Glassraftで開く
 # pictures = Image
 pictures = 画像
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = この時点のクラスタービューを、現在のテーマで保存します。
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = この時点で表示されている内容を、現在のテーマで保存します。
 
 # picture = A simulated cluster
 picture = 模擬クラスター
@@ -58,14 +61,14 @@ picture-moment = Glassraft：{ $seconds }秒、イベント{ GROUPED($events) }�
 # files = File
 files = ファイル
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = 設定、シード、すべての操作を含むJSONファイルです。
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = ファイルには実行とそのすべてのブランチが含まれ、この時点で開きます。
 
 # save = Save run
 save = 実行を保存
 
-# open = Open run…
-open = 実行を開く…
+# open = Open a file…
+open = ファイルを開く…
 
 # console-files = Console files
 console-files = コンソールのファイル

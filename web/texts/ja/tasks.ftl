@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = 課題を終了
 
-# left = You have left the task, but you can keep using its cluster.
-left = 課題を終了しました。クラスターは引き続き使えます。
-
-# back = Back to task
-back = 課題に戻る
-
 # in-topic = Task: { $topic }
 in-topic = 課題：{ $topic }
 
@@ -27,6 +21,12 @@ goal-holds = 達成：{ $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = 未達成：{ $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = 達成できなくなりました：{ $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = ここからは課題を解けません。元に戻すか、ステップを戻すか、最初からやり直してください。
 
 # hint = Hint
 hint = ヒント

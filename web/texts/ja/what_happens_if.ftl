@@ -1,8 +1,8 @@
 # title = What happens if …
 title = こんなとき、どうなる？
 
-# more = More questions and timing
-more = その他の質問とタイミング
+# more = More questions and faults
+more = その他の質問と障害
 
 # crashes = Crashes
 crashes = クラッシュ
@@ -126,6 +126,9 @@ refused = クラスターの現在の状態では実行できません：{ $reas
 
 # new-size = Start a new cluster with this many nodes:
 new-size = このノード数で新しいクラスタを開始：
+
+# more-faults = Other faults and timing
+more-faults = その他の障害とタイミング
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = 書き込みの途中でプライマリがクラッシュしたら？

@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] Um cliente escreve em um catálogo replicado em { $nodes } nós { $system }.
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] Em qual imagem o primário responde OK?
-   *[other] Em qual imagem o líder fica sabendo que a escrita está efetivada?
-}
-
-# picture = picture { $number }
-picture = imagem { $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

@@ -46,8 +46,8 @@ present = Apresentar
 # present-hint = Show only the cluster view, with large text
 present-hint = Mostrar só a visão do cluster, em letras grandes
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = Sair da apresentação (Esc)
+# stop-presenting = Stop presenting (X)
+stop-presenting = Sair da apresentação (X)
 
 # share = Share
 share = Exportar
@@ -90,6 +90,9 @@ restart-hint = Recomeçar esta execução com os mesmos ajustes, mas sem as suas
 
 # run-before = Previous run
 run-before = Execução anterior
+
+# example = Example run
+example = Execução de exemplo
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Recuperar a execução que estava aberta antes da nova, com todos os ramos

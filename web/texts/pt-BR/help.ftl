@@ -13,17 +13,20 @@ keys = Atalhos de teclado
 # play-or-press = play or pause, or press the focused button
 play-or-press = rodar ou pausar, ou acionar o botão em foco
 
+# darken = blank the screen
+darken = apagar a tela
+
 # step-forward = pause and step forward
 step-forward = pausar e avançar um passo
 
 # step-back = pause and step back
 step-back = pausar e voltar um passo
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = apresentação: dar um só passo em vez de uma fase
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = ir ao início / ao último momento
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = rodar ou pausar (na apresentação: apagar a tela)
 
 # answer = answer a question in a lesson
 answer = responder a uma pergunta da lição
@@ -34,8 +37,8 @@ write-or-cut = apresentação: escrever um valor / particionar a rede
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = apresentação: derrubar o líder / reiniciar um nó / apagar a tela
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = ao apresentar: digitar um valor / perguntas e tempos
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = apresentação: digitar um valor / perguntas e falhas
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = apresentação: pausar ou retomar o líder
@@ -45,6 +48,9 @@ start-anew = apresentação: nova execução / execução anterior
 
 # speaker = presenting: open the speaker view
 speaker = apresentação: abrir a janela do apresentador
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = apresentação: congelar a imagem / sair da apresentação
 
 # change-speed = speed up / slow down
 change-speed = acelerar / desacelerar

@@ -45,3 +45,12 @@ run-before = recupera a execução anterior, com todos os ramos
 
 # step-write-key = write in steps
 step-write-key = passo a passo
+
+# time-moves = Playing
+time-moves = Rodando
+
+# time-waits = Waiting for you
+time-waits = Esperando você
+
+# time-is-paused = Paused
+time-is-paused = Pausado

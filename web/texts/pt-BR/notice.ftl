@@ -13,6 +13,12 @@ not-a-text = Não foi possível abrir o arquivo: { $error }.
 # unreadable-file = The browser could not read this file.
 unreadable-file = O navegador não conseguiu ler este arquivo.
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = Este arquivo está incompleto, pois termina no meio do conteúdo. Salve-o ou baixe-o de novo.
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = Este arquivo não contém execução, lição, tarefa nem progresso que o Glassraft possa abrir. Imagens e eventos exportados são para outros programas.
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Esta execução foi registrada por uma versão anterior do Glassraft. Nesta versão, algumas requisições recebem outras respostas, então ela pode se desenrolar de outro modo.
 
@@ -21,6 +27,9 @@ bad-scene = Não é possível rodar esta lição. Linha { $line }: { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Não é possível abrir esta tarefa. Linha { $line }: { $reason }.
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = A lição mudou desde que esta execução foi feita nela, por isso a execução é mostrada sozinha.
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = Sua última sessão, de { $saved }, foi restaurada.
@@ -42,6 +51,12 @@ watched-only = Como você só pode assistir a { $parent }, sua ação criou { $b
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = A propriedade { $promise } foi violada: { $evidence }.
+
+# answer-first = Choose an answer first.
+answer-first = Escolha uma resposta primeiro.
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = Pressione X para sair da apresentação.
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = A conexão com o cluster caiu, e você está vendo o último estado conhecido. Recarregue a página para se reconectar.

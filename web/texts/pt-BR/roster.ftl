@@ -7,6 +7,9 @@ invitation = Cole aqui nomes e links, ou solte uma planilha, um arquivo ZIP ou u
 # opened = Selected: { $files }
 opened = Seleção: { $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } é o que você passou para a turma. Agora abra o que a turma entregou.
+
 # open-files = Open files
 open-files = Abrir arquivos
 

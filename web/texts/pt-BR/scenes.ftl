@@ -68,11 +68,11 @@ tap-node = Toque em { $node }
 # it-restarts = to restart it.
 it-restarts = para reiniciá-lo.
 
-# send-write = Send the write
-send-write = Enviar a escrita
+# send-write = Send a write
+send-write = Enviar uma escrita
 
-# send-read = Send the read
-send-read = Enviar a leitura
+# send-read = Send a read
+send-read = Enviar uma leitura
 
 # hand-over = Hand over
 hand-over = Passar a liderança

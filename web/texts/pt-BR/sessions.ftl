@@ -28,12 +28,6 @@ save = Salvar
 # save-hint = Save this session in this browser
 save-hint = Salvar esta sessão neste navegador
 
-# import = Import…
-import = Importar…
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = Adicionar a esta lista uma sessão, um cenário ou um link contido em um arquivo
-
 # named = Saved
 named = Salvas
 
@@ -102,9 +96,6 @@ button-hint = { $button }: { $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = Salva como “{ $name }”.
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = Importada como “{ $name }”. Você pode abri-la pela lista.
-
 # exists = A session named “{ $name }” already exists.
 exists = Já existe uma sessão chamada “{ $name }”.
 
@@ -146,12 +137,6 @@ invalid = Esta sessão está danificada e não pode ser aberta: { $error }. Aind
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = Esta sessão está danificada e não pode ser aberta, porque seu conteúdo não é texto.
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = Não foi possível importar o arquivo: { $error }.
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = Não foi possível importar o arquivo porque o navegador não conseguiu lê-lo.
 
 # database-error = The browser's database reported an error. { $error }
 database-error = O banco de dados do navegador informou um erro. { $error }

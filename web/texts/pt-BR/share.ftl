@@ -4,6 +4,9 @@ link = Link
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = O link contém os ajustes, a semente e todas as ações. Para compartilhar um momento específico, pause nele antes.
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = O link abre esta tela como ela está agora.
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = O aplicativo foi aberto a partir de um arquivo, então este link só funciona neste computador. Para usá-lo em outro lugar, acrescente o trecho a partir de # ao endereço de qualquer outra cópia do Glassraft.
 
@@ -43,8 +46,8 @@ open-whole-page = Abrir no Glassraft
 # pictures = Image
 pictures = Imagem
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = A visão do cluster neste momento, no tema atual.
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = O que aparece neste momento, no tema atual.
 
 # picture = A simulated cluster
 picture = Um cluster simulado
@@ -61,14 +64,14 @@ picture-moment = { $events ->
 # files = File
 files = Arquivo
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = Um arquivo JSON com os ajustes, a semente e todas as ações.
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = O arquivo contém a execução com todos os seus ramos e abre neste momento.
 
 # save = Save run
 save = Salvar execução
 
-# open = Open run…
-open = Abrir execução…
+# open = Open a file…
+open = Abrir um arquivo…
 
 # console-files = Console files
 console-files = Arquivos do console

@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = Sair da tarefa
 
-# left = You have left the task, but you can keep using its cluster.
-left = Você saiu da tarefa, mas pode continuar usando o cluster dela.
-
-# back = Back to task
-back = Voltar à tarefa
-
 # in-topic = Task: { $topic }
 in-topic = Tarefa: { $topic }
 
@@ -30,6 +24,12 @@ goal-holds = Cumprido: { $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = Não cumprido: { $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = Não é mais possível: { $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = A partir daqui a tarefa não pode mais ser resolvida. Desfaça, volte um passo ou recomece.
 
 # hint = Hint
 hint = Dica

@@ -1,8 +1,8 @@
 # title = What happens if …
 title = O que acontece se…
 
-# more = More questions and timing
-more = Mais perguntas e tempos
+# more = More questions and faults
+more = Mais perguntas e falhas
 
 # crashes = Crashes
 crashes = Quedas
@@ -126,6 +126,9 @@ refused = Isso não funciona no estado atual do cluster: { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar um novo cluster com este número de nós:
+
+# more-faults = Other faults and timing
+more-faults = Outras falhas e tempos
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = o primário cair no meio de uma escrita?

@@ -46,18 +46,6 @@ write-intro = { $nodes ->
    *[other] 客户端写入一份目录，这份目录复制在 { $nodes } 个 { $system } 节点上。
 }
 
-# when-ok = { $system ->
-#     [redis] In which picture does the primary reply OK?
-#    *[other] In which picture does the leader first know that the write is committed?
-# }
-when-ok = { $system ->
-    [redis] 主节点是在哪张图中回复 OK 的？
-   *[other] 领导者最早在哪张图中知道写入已提交？
-}
-
-# picture = picture { $number }
-picture = 图 { $number }
-
 # remember = { $system ->
 #     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.

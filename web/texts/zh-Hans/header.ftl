@@ -43,8 +43,8 @@ present = 演示
 # present-hint = Show only the cluster view, with large text
 present-hint = 只显示集群视图，并放大文字
 
-# stop-presenting = Stop presenting (Esc)
-stop-presenting = 退出演示（Esc）
+# stop-presenting = Stop presenting (X)
+stop-presenting = 退出演示（X）
 
 # share = Share
 share = 分享
@@ -84,6 +84,9 @@ restart-hint = 用同样的设置重新开始本次运行，但不含你的操�
 
 # run-before = Previous run
 run-before = 上一次运行
+
+# example = Example run
+example = 示例运行
 
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = 找回新建运行之前打开的那次运行及其所有分支

@@ -13,17 +13,20 @@ keys = 键盘快捷键
 # play-or-press = play or pause, or press the focused button
 play-or-press = 播放或暂停，或按下当前聚焦的按钮
 
+# darken = blank the screen
+darken = 黑屏
+
 # step-forward = pause and step forward
 step-forward = 暂停并前进一步
 
 # step-back = pause and step back
 step-back = 暂停并后退一步
 
+# single-steps = presenting: take a single step instead of a phase
+single-steps = 演示时：按单步而不是按阶段移动
+
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = 跳到开头 / 最新时刻
-
-# play-or-darken = play or pause (presenting: blank the screen)
-play-or-darken = 播放或暂停（演示时：黑屏）
 
 # answer = answer a question in a lesson
 answer = 回答课程中的问题
@@ -34,8 +37,8 @@ write-or-cut = 演示时：写入一个值 / 制造网络分区
 # crash-or-restart-presenting = presenting: crash the leader / restart a node / blank the screen
 crash-or-restart-presenting = 演示时：让领导者崩溃 / 重启节点 / 黑屏
 
-# type-or-ask = presenting: type a value / questions and timing
-type-or-ask = 演示时：输入值 / 问题与时间设置
+# type-or-ask = presenting: type a value / questions and faults
+type-or-ask = 演示时：输入值 / 问题与故障
 
 # pause-leader = presenting: pause or resume the leader
 pause-leader = 演示时：暂停或恢复领导者
@@ -45,6 +48,9 @@ start-anew = 演示时：新建运行 / 上一次运行
 
 # speaker = presenting: open the speaker view
 speaker = 演示时：打开演讲者视图
+
+# stop-presenting = presenting: freeze the picture / stop presenting
+stop-presenting = 演示时：定格画面 / 退出演示
 
 # change-speed = speed up / slow down
 change-speed = 加速 / 减速

@@ -45,3 +45,12 @@ run-before = 可找回上一次运行及其所有分支
 
 # step-write-key = write in steps
 step-write-key = 分步写入
+
+# time-moves = Playing
+time-moves = 播放中
+
+# time-waits = Waiting for you
+time-waits = 等待操作
+
+# time-is-paused = Paused
+time-is-paused = 已暂停

@@ -13,6 +13,12 @@ not-a-text = 无法打开文件：{ $error }。
 # unreadable-file = The browser could not read this file.
 unreadable-file = 浏览器无法读取此文件。
 
+# incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
+incomplete-file = 此文件不完整，内容在中途就结束了。请重新保存或下载。
+
+# foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
+foreign-file = 此文件不含 Glassraft 能打开的运行、课程、任务或进度。导出的图片和事件供其他程序使用。
+
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = 这次运行是用较早版本的 Glassraft 记录的。其中有些请求在当前版本中会得到不同的响应，所以过程可能有所不同。
 
@@ -21,6 +27,9 @@ bad-scene = 无法播放这节课。第 { $line } 行：{ $reason }。
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = 无法打开此任务。第 { $line } 行：{ $reason }。
+
+# lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
+lesson-changed = 此次运行创建后课程已有改动，因此单独显示该运行。
 
 # restored = Your last session, from { $saved }, has been restored.
 restored = 已恢复你上次的会话（{ $saved }）。
@@ -42,6 +51,12 @@ watched-only = { $parent } 只能查看，所以你的操作在本页面中产�
 
 # promise-broken = { $promise } was violated: { $evidence }.
 promise-broken = 违反了{ $promise }：{ $evidence }。
+
+# answer-first = Choose an answer first.
+answer-first = 请先选择一个答案。
+
+# how-to-stop-presenting = Press X to stop presenting.
+how-to-stop-presenting = 按 X 退出演示。
 
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = 与集群的连接已断开，现在显示的是它最后的已知状态。刷新页面可重新连接。

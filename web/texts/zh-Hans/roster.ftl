@@ -7,6 +7,9 @@ invitation = 在此粘贴姓名和链接，或拖入电子表格、ZIP 压缩包
 # opened = Selected: { $files }
 opened = 已选择：{ $files }
 
+# only-task = { $file } is what you have set the class. Now open what the class has handed in.
+only-task = { $file } 是你布置的作业。现在请打开全班提交的内容。
+
 # open-files = Open files
 open-files = 打开文件
 

@@ -65,10 +65,10 @@ tap-node = 点按 { $node }
 # it-restarts = to restart it.
 it-restarts = 让它重启。
 
-# send-write = Send the write
+# send-write = Send a write
 send-write = 发送写入
 
-# send-read = Send the read
+# send-read = Send a read
 send-read = 发送读请求
 
 # hand-over = Hand over

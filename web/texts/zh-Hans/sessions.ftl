@@ -28,12 +28,6 @@ save = 保存
 # save-hint = Save this session in this browser
 save-hint = 在本浏览器中保存本次会话
 
-# import = Import…
-import = 导入…
-
-# import-hint = Add a session, scenario or link from a file to this list
-import-hint = 从文件把会话、场景脚本或链接添加到此列表
-
 # named = Saved
 named = 已保存
 
@@ -89,9 +83,6 @@ button-hint = { $button }：{ $session }
 # was-saved = Saved as “{ $name }”.
 was-saved = 已保存为“{ $name }”。
 
-# was-imported = Imported as “{ $name }”. You can open it from the list.
-was-imported = 已导入为“{ $name }”，可以从列表中打开。
-
 # exists = A session named “{ $name }” already exists.
 exists = 已存在名为“{ $name }”的会话。
 
@@ -133,12 +124,6 @@ invalid = 此会话已损坏，无法打开：{ $error }。你仍可以导出它
 
 # not-a-text = This session is damaged and cannot be opened, because its contents are not text.
 not-a-text = 此会话已损坏，内容不是文本，无法打开。
-
-# not-imported = The file cannot be imported: { $error }.
-not-imported = 无法导入文件：{ $error }。
-
-# unreadable-file = The file cannot be imported because the browser could not read it.
-unreadable-file = 浏览器无法读取该文件，因此无法导入。
 
 # database-error = The browser's database reported an error. { $error }
 database-error = 浏览器的数据库报错。{ $error }

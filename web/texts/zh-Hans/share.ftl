@@ -4,6 +4,9 @@ link = 链接
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = 链接中含有初始设置、种子和所有操作。要分享某个特定时刻，请先在那里暂停。
 
+# link-to-screen = The link opens this screen as it is now.
+link-to-screen = 该链接会按当前状态打开此页面。
+
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = 本应用是从文件打开的，所以此链接只在这台电脑上有效。要在别处使用，请把从 # 开始的部分接在任何其他 Glassraft 站点的网址后面。
 
@@ -43,8 +46,8 @@ open-whole-page = 在 Glassraft 中打开
 # pictures = Image
 pictures = 图片
 
-# pictures-note = The cluster view at this moment, in the current theme.
-pictures-note = 此刻的集群视图，采用当前主题。
+# pictures-note = What is shown at this moment, in the current theme.
+pictures-note = 此刻显示的内容，使用当前主题。
 
 # picture = A simulated cluster
 picture = 模拟集群
@@ -58,14 +61,14 @@ picture-moment = Glassraft，{ $seconds } 秒时，{ GROUPED($events) } 个事�
 # files = File
 files = 文件
 
-# files-note = A JSON file with the setup, the seed and every action.
-files-note = 一个 JSON 文件，含有初始设置、种子和所有操作。
+# files-note = The file has the run with all its branches, and opens at this moment.
+files-note = 文件包含此次运行及其所有分支，并在此时刻打开。
 
 # save = Save run
 save = 保存运行
 
-# open = Open run…
-open = 打开运行…
+# open = Open a file…
+open = 打开文件…
 
 # console-files = Console files
 console-files = 控制台文件

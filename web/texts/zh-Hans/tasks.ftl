@@ -1,12 +1,6 @@
 # leave = Leave task
 leave = 退出任务
 
-# left = You have left the task, but you can keep using its cluster.
-left = 你已退出任务，但仍可以继续使用它的集群。
-
-# back = Back to task
-back = 返回任务
-
 # in-topic = Task: { $topic }
 in-topic = 任务：{ $topic }
 
@@ -27,6 +21,12 @@ goal-holds = 已达成：{ $goal }
 
 # goal-open = Not met: { $goal }
 goal-open = 未达成：{ $goal }
+
+# goal-lost = No longer possible: { $goal }
+goal-lost = 已无法达成：{ $goal }
+
+# lost = The task can no longer be solved from here. Undo, step back or start over.
+lost = 从这里已无法完成任务。请撤销、后退或重新开始。
 
 # hint = Hint
 hint = 提示

@@ -1,8 +1,8 @@
 # title = What happens if …
 title = 如果这样，会发生什么？
 
-# more = More questions and timing
-more = 更多问题与时间设置
+# more = More questions and faults
+more = 更多问题与故障
 
 # crashes = Crashes
 crashes = 崩溃
@@ -126,6 +126,9 @@ refused = 在集群的当前状态下无法完成：{ $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = 以此节点数启动新集群：
+
+# more-faults = Other faults and timing
+more-faults = 其他故障与时序
 
 # primary-mid-write = the primary crashes during a write?
 primary-mid-write = 主节点在写入途中崩溃？

@@ -1,6 +1,5 @@
 //! What teaches with a run: lessons, tasks and lectures.
 //!
-//! - [`advance`] brings a run to the app's next stop, or to the first stop of a write;
 //! - [`fresh_values`] chooses values that a run has not written yet, and [`automatic_writes`] the keys for them;
 //! - [`harm`] has the verdict on each change to the paper's Raft, and a run that shows it;
 //! - [`visible_data`] chooses the entries and keys that a picture has to show;
@@ -14,7 +13,6 @@
 //! - [`timing`] says who leads, and when, for given timeouts and delays;
 //! - [`what_if`] decides what the app and the program say about a table of logs.
 
-pub mod advance;
 pub mod automatic_writes;
 mod by_system_id;
 pub mod fresh_values;

@@ -19,6 +19,10 @@ pub enum FileError {
     Backup(bbolt::FileError),
     /// The file is compressed or an archive, and the app cannot take a backup out of it.
     Packed,
+    /// The file ends in the middle of its content.
+    Incomplete,
+    /// The file is a text, but of no kind that the app reads.
+    Foreign,
     /// The process that should serve the file does not serve it.
     Gone,
 }

@@ -77,7 +77,7 @@ pub use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,
     SessionMessage, SessionSummary, SessionToOpen, StorageError,
 };
-pub use screen::{Destination, Screen};
+pub use screen::{Destination, Screen, Shareable, WayBack};
 pub use search::{MAX_SEARCH_CHARS, SearchRequest, Unavailable};
 pub use settings::{Speed, Theme};
 pub use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableTopic};

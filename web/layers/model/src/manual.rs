@@ -76,10 +76,10 @@ impl ManualPage {
     /// The page about a screen; `None` for a run, whose page depends on what runs.
     pub fn of_screen(screen: &Screen) -> Option<Self> {
         Some(match screen {
-            Screen::Run => return None,
+            Screen::OwnRun | Screen::Lesson | Screen::Task | Screen::Example(_) => return None,
             Screen::Learn | Screen::SideBySide(_) => Self::Learning,
             Screen::Exam => Self::Exam,
-            Screen::Teach => Self::Lecture,
+            Screen::Teach | Screen::Slide => Self::Lecture,
             Screen::Table | Screen::TableExample | Screen::TableVote => Self::Tables,
             Screen::Changes | Screen::Change(_) | Screen::ChangeLesson(_) => Self::Rules,
             Screen::Timing(_) => Self::Timing,

@@ -12,7 +12,6 @@ use glassraft_world::{ActionError, EventId, SetupError};
 use super::file_error::FileError;
 use super::saved_session::{SavedAt, StorageError};
 use super::search::Unavailable;
-use super::task::TaskToOpen;
 
 /// A message to the user at the top of the app.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,12 +51,16 @@ pub enum Notice {
         at: EventId,
         evidence: String,
     },
-    /// A lesson or a task has replaced a run that the user had changed.
+    /// The run that the user has opened has taken the place of one that they had changed.
     RunReplaced,
     /// The user has chosen another size, system or seed.
     RunStarted,
-    /// The user has left this task after trying something.
-    TaskLeft(TaskToOpen),
+    /// A run was made in a lesson that plays differently now, so it is shown without the lesson.
+    LessonChanged,
+    /// The learner has tried to go on with a lesson before answering its question.
+    AnswerFirst,
+    /// The lecturer has pressed Escape although nothing was open.
+    HowToStopPresenting,
     /// The progress in a file was added to that in this browser.
     ProgressLoaded,
     /// An attempt at a task in an assignment does not fit in a link.
@@ -97,7 +100,9 @@ impl Notice {
                 | Self::RunReplaced
                 | Self::RunStarted
                 | Self::ProgressLoaded
-                | Self::TaskLeft(_)
+                | Self::LessonChanged
+                | Self::AnswerFirst
+                | Self::HowToStopPresenting
                 | Self::BranchStarted { .. }
                 | Self::PromiseBroken { .. }
         )
@@ -154,5 +159,19 @@ impl From<BranchError> for CommandError {
 impl From<ActionError> for CommandError {
     fn from(error: ActionError) -> Self {
         Self::Action(error)
+    }
+}
+
+impl Notice {
+    /// Whether the notice may be all that has come of opening a file.
+    pub fn answers_opening(&self) -> bool {
+        matches!(
+            self,
+            Self::UnreadableFile(_)
+                | Self::BadFile(_)
+                | Self::IgnoredLink(_)
+                | Self::CommandFailed(_)
+                | Self::ProgressLoaded
+        )
     }
 }

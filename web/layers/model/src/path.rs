@@ -258,6 +258,11 @@ impl Item {
         Topic::Basics.items().last() == Some(self)
     }
 
+    /// The lessons of the first chapter.
+    pub fn first_chapter() -> impl Iterator<Item = Self> {
+        Topic::Basics.items().filter(|item| !item.is_task())
+    }
+
     pub fn is_task(self) -> bool {
         matches!(self, Self::Task(_))
     }

@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_share::{ReadError, SessionError, scenario};
+use glassraft_share::{SessionError, scenario};
 use serde::{Deserialize, Serialize};
 
 use super::Speed;
-use super::file_error::FileError;
 use super::task::{TaskOwner, TaskToOpen};
 
 /// The maximum number of sessions with a name.
@@ -51,6 +50,9 @@ pub struct SessionSummary {
     /// Whose run it is, if the fragment names a task.
     #[serde(default)]
     pub task_owner: TaskOwner,
+    /// Whether the run belongs to a lesson or is an example, so that a new page does not take it for the user's own.
+    #[serde(default)]
+    pub is_borrowed: bool,
     /// Whether the run was playing.
     pub playing: bool,
     /// The playback speed, by its name.
@@ -69,6 +71,11 @@ impl SessionSummary {
             actions: active.map_or(0, |active| active.actions.len() as u64),
             ..Self::default()
         }
+    }
+
+    /// Whether the session is a screen without a run, such as a table of logs. Its text is then the link to that screen.
+    pub fn is_link(&self) -> bool {
+        self.branches == 0
     }
 
     /// Whether the user did anything in it. If not, it may be overwritten.
@@ -102,6 +109,8 @@ pub struct SessionList {
 pub struct SessionToOpen {
     /// The content of the saved session.
     pub session: glassraft_share::Session,
+    /// The link to the lesson or the task in which the run was made.
+    pub material: Option<String>,
     /// The id under which the session is saved from now on; `None` for a new id.
     pub id: Option<String>,
     /// Whether the run plays once it is open.
@@ -113,16 +122,20 @@ pub struct SessionToOpen {
     pub task: Option<TaskToOpen>,
 }
 
-impl From<glassraft_share::Session> for SessionToOpen {
+impl SessionToOpen {
     /// A session from a file becomes a new one. It plays unless the file names a moment.
-    fn from(session: glassraft_share::Session) -> Self {
+    pub fn new(session: glassraft_share::Session, material: Option<String>) -> Self {
         Self {
             playing: session.shown.is_none(),
+            // As with a link, the attempt in a file may be somebody else's.
+            task: material
+                .as_ref()
+                .and_then(|fragment| TaskToOpen::of(fragment, TaskOwner::Other)),
             session,
+            material,
             id: None,
             speed: None,
             prepared: 0,
-            task: None,
         }
     }
 }
@@ -132,8 +145,7 @@ impl From<glassraft_share::Session> for SessionToOpen {
 pub enum SessionMessage {
     /// The session was saved under this name.
     Saved(String),
-    /// A session was imported under this name.
-    Imported(String),
+
     /// A session of this name exists, and can be replaced.
     Exists(SessionSummary),
     /// A session was deleted. Its text is kept for an undo.
@@ -163,10 +175,7 @@ pub enum StorageError {
     Damaged(SessionError),
     /// The saved value is not a text.
     NotText,
-    /// The imported file holds no session.
-    File(ReadError),
-    /// The imported file gives no text.
-    Unreadable(FileError),
+
     /// Any other error of the database, in its own words.
     Browser(String),
 }

@@ -37,6 +37,28 @@ pub fn focus_named(test_id: &str) {
     }
 }
 
+/// Moves the focus to the next or the previous element that matches a selector. It goes round at both ends.
+pub fn move_focus(selector: &str, onwards: bool) {
+    let Ok(found) = document().query_selector_all(selector) else {
+        return;
+    };
+    let all: Vec<HtmlElement> = (0..found.length())
+        .filter_map(|index| found.get(index)?.dyn_into().ok())
+        .collect();
+    let focused = all
+        .iter()
+        .position(|element| element.matches(":focus") == Ok(true));
+    let next = match focused {
+        Some(place) if !onwards => all[..place].last().or(all.last()),
+        Some(place) => all.get(place + 1).or(all.first()),
+        None if !onwards => all.last(),
+        None => all.first(),
+    };
+    if let Some(element) = next {
+        let _never_fails = element.focus();
+    }
+}
+
 /// Focuses an element without scrolling to it.
 pub fn focus_in_place(element: &HtmlElement) {
     let options = FocusOptions::new();

@@ -21,6 +21,13 @@ pub fn now_ms() -> f64 {
     performance.map_or(0.0, |performance| performance.now())
 }
 
+/// Tells whether new work has blocked the app for long enough. Most work is done by then, so the app does not show it as running.
+pub(crate) fn first_budget() -> impl Fn() -> bool + Copy {
+    const BUDGET_MS: f64 = 120.0;
+    let deadline_ms = now_ms() + BUDGET_MS;
+    move || now_ms() >= deadline_ms
+}
+
 /// The time until a moment of the browser's monotonic clock, in whole ms; 0 if it has passed.
 #[expect(
     clippy::cast_possible_truncation,

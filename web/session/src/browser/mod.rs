@@ -33,8 +33,8 @@ pub use detached_rendering::{draw_at_once, xml};
 pub use documents::{OpenError, open_documents, open_with_bytes};
 pub use dom::{
     blur, bring_into_view, clicked_key, focus_in_place, focus_named, focus_named_in_place,
-    focus_named_once_drawn, is_selection_empty, press, release_focus, scroll_to_named_once_drawn,
-    scroll_to_top, set_style, show_what_opens, value_of_named,
+    focus_named_once_drawn, is_selection_empty, move_focus, press, release_focus,
+    scroll_to_named_once_drawn, scroll_to_top, set_style, show_what_opens, value_of_named,
 };
 pub use encoder::{Encoder, can_write};
 pub use environment::{
@@ -69,8 +69,8 @@ pub use undo_key::undo_key;
 
 pub(crate) use dom::set_root_attribute;
 pub(crate) use environment::{
-    history_state, is_out_of_sight, ms_until, prefers_dark, repeat_in_history, set_fragment,
-    whole_fragment,
+    first_budget, history_state, is_out_of_sight, ms_until, prefers_dark, repeat_in_history,
+    set_fragment, whole_fragment,
 };
 pub(crate) use failure::has_failed;
 pub(crate) use language::{language_file, wanted_language};

@@ -36,6 +36,12 @@ pub enum SessionCommand {
     Step,
     /// Pause, and show the previous event of the chosen kind.
     StepBack,
+    /// Pause, and show the beginning of the next phase.
+    StepToPhase,
+    /// Pause, and show the beginning of the phase before.
+    StepBackToPhase,
+    /// Pause, so that not even an action lets the run play on.
+    Freeze,
     /// Pause, and show what has come of the last action.
     SkipToOutcome,
     /// Goes to the beginning of the story's next phase, and leaves it to the user whether the run plays.
@@ -80,6 +86,8 @@ pub enum SessionCommand {
     StartFreshOn(SystemKind),
     /// Start a new cluster of this system, and ask it a question.
     AskOf(SystemKind, WhatIf),
+    /// Exchange the run with the one that was shown before it.
+    SwapRuns,
     /// Open the run of the app's address.
     OpenAddress,
     /// Open the lesson, task or screen with this fragment, which the search has found.
@@ -207,8 +215,6 @@ pub enum LearnCommand {
     ShowHint,
     /// Leave the task, or return to its assignment.
     LeaveTask,
-    /// Judge the run by the task that was left.
-    ReturnToTask(TaskToOpen),
 }
 
 /// A command on the page of an assignment, or one that leads there.

@@ -44,12 +44,16 @@ impl Properties {
         use SessionCommand as C;
 
         match command {
-            C::Step | C::StepBack | C::PreviousPause | C::ExplainLine(..) | C::StepThrough(..) => {
-                Self {
-                    pauses: true,
-                    ..ON_RUN
-                }
-            }
+            C::Step
+            | C::StepBack
+            | C::StepToPhase
+            | C::StepBackToPhase
+            | C::PreviousPause
+            | C::ExplainLine(..)
+            | C::StepThrough(..) => Self {
+                pauses: true,
+                ..ON_RUN
+            },
             C::Undo | C::Redo | C::SwapEndings => Self {
                 pauses: true,
                 replaces_action: true,
@@ -70,7 +74,8 @@ impl Properties {
             | C::Futures(_)
             | C::Why(_)
             | C::TypeInput(..) => ON_RUN,
-            C::Seek(_)
+            C::Freeze
+            | C::Seek(_)
             | C::GoTo(_)
             | C::ReturnToLesson
             | C::ShowMoment(_)
@@ -112,6 +117,7 @@ impl Properties {
             | C::StartFreshWith(_)
             | C::StartFreshOn(_)
             | C::AskOf(..)
+            | C::SwapRuns
             | C::OpenFound(_)
             | C::OpenFile(_)
             | C::OpenBackup(_)
@@ -152,7 +158,7 @@ impl Properties {
     pub(super) fn outdates(self, notice: &Notice) -> bool {
         match notice {
             Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run,
-            Notice::RunStarted => true,
+            Notice::RunStarted | Notice::AnswerFirst | Notice::HowToStopPresenting => true,
             Notice::Unavailable(_) => self.needs_run || self.is_search,
             Notice::BranchStarted { .. }
             | Notice::PromiseBroken { .. }

@@ -1,27 +1,30 @@
 //! The run in the app, and everything that the user does with it.
 //!
-//! [`Session`] owns the run with its branches. The core may be ahead of what is shown: the session applies recorded events one by one
+//! A [`Session`] is one run with all that belongs to it. The core may be ahead of what is shown: recorded events are applied one by one
 //! to the [shown moment](cluster::time::shown_moment), so that a step can stop between two events of the same instant. The shown
 //! moment is either the newest of the run ("live") or a past one. An action in the past starts a branch.
 //!
-//! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per animation frame, and publishes an
-//! immutable [`View`] to the components. For anything else, [`Store::query`] lends them a shared reference to the session.
+//! The parts of a session each own their state. Each row uses only the rows below it:
 //!
-//! The session's methods, and the parts of its state, are grouped by the app's destinations:
+//! | part | what it owns |
+//! |---|---|
+//! | [`learn::coursework`] | the open lesson or task, and what the student has achieved in it |
+//! | [`cluster::what_happens_if`], [`cluster::futures_state`], [`cluster::live`] | a class's questions, futures and a live cluster |
+//! | [`cluster::undo`] | the states to which *Undo* and *Redo* return |
+//! | [`cluster::player`] | the branches, the console, and the work that takes longer than an animation frame |
+//! | [`cluster::time::playback`] | the shown moment, the steps, the pace and the caption |
 //!
-//! - [`cluster`] acts on the run and answers the queries of its views. [`cluster::time::playback`] plays it and chooses the caption, the rest of
-//!   [`cluster::time`] steps and branches, and [`cluster::captions`] gathers what a caption says. [`cluster::live`] follows the cluster of
-//!   `glassraft live`, [`cluster::programs`] is about students' programs, and [`cluster::why_state`] holds the answer to “Why?”.
-//! - [`learn`] has lessons, which move along a run that was played before, and tasks, which judge a student's run.
-//!   [`learn::coursework`] holds the one that is open, and what the student has achieved.
-//! - [`exam`] has the tools of *Exam practice*.
-//! - [`teach`] has the [lecture](teach::lecture) and the votes of the [class](teach::class).
-//! - [`shared`] has what all of them need: saving, [caches](shared::caches) and [videos](shared::video). Work that takes longer than
-//!   an animation frame, such as a replay, continues in the next frames as a [`Work`](shared::work::Work).
+//! [`Store`] drives the session that is on the screen, and keeps the others, such as the user's own run during a lesson. It executes
+//! [`SessionCommand`]s, advances the run once per animation frame, and publishes an immutable [`View`] to the components. For anything
+//! else, [`Store::query`] lends them a shared reference to the session.
+//!
+//! [`exam`] has the tools of *Exam practice*, [`teach`] the [lecture](teach::lecture) and the votes of the [class](teach::class), and
+//! [`shared`] the [videos](shared::video).
 //!
 //! The lecture, the class and the exam tools outlive a run, so their states are parts of the view. Each has private fields and
 //! executes its own commands. For anything beyond itself, it returns effects that the store carries out.
 
+mod acting;
 mod cluster;
 mod command;
 mod command_properties;
@@ -33,8 +36,11 @@ mod store;
 mod teach;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
+mod throttled_view;
 mod view;
 
+pub use cluster::captions::choice::BROKEN_SHOWN_US;
+pub use cluster::captions::lesson_caption::pause_text;
 pub use cluster::captions::reading_time::{READING_MS, reading_ms};
 pub use cluster::captions::stop_and_story::Insight;
 pub use cluster::client_form::FormCommand;

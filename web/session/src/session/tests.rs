@@ -7,20 +7,26 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_run::{EventFilter, StepKind};
 use glassraft_share::RunStart;
 use glassraft_share::run_log::{self, Mark};
-use glassraft_world::{EventId, Setup};
+use glassraft_world::Setup;
 
 use crate::model::{Item, QuizQuestion, Speed};
 
-use super::cluster::time::step_animation::GlideTarget;
+use super::cluster::first_run;
+use super::cluster::live::followed_cluster::Remote;
+use super::cluster::time::playback::Playback;
+use super::learn::coursework::Coursework;
 use super::state::Session;
+use super::throttled_view::throttled_view;
 
 fn fresh() -> Session {
-    Session::fresh(RunStart::default(), Setup::default()).expect("the setup is valid")
+    first_run::fresh(Setup::default(), RunStart::default().seed)
+        .expect("the setup is valid")
+        .into()
 }
 
 /// Crashes a node at the beginning of the run, which starts a branch.
 fn crash_at_the_beginning(session: &mut Session) {
-    session.seek(0).expect("it is recorded");
+    session.player.seek(0).expect("it is recorded");
     let node = NodeId::new(1).expect("1 is a node");
     session.toggle_node(node).expect("the node is up");
 }
@@ -28,67 +34,51 @@ fn crash_at_the_beginning(session: &mut Session) {
 #[test]
 fn playing_the_past_becomes_live_at_the_newest_moment() {
     let mut session = fresh();
-    let newest = session.playback.shown();
-    session.seek(newest.at / 2).expect("it is recorded");
-    assert!(!session.playback.is_live());
+    let newest = session.player.playback.shown();
+    session.player.seek(newest.at / 2).expect("it is recorded");
+    assert!(!session.player.playback.is_live());
     let played = session.advance(16.0, Some(Speed::Max), f64::INFINITY);
     played.expect("it is recorded");
-    assert!(session.playback.is_live());
-    assert_eq!(session.playback.shown(), newest);
-}
-
-#[test]
-fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
-    let mut session = fresh();
-    let newest = session.playback.shown();
-    session.seek(0).expect("it is recorded");
-    let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
-    session
-        .stepping
-        .animate(&session.playback, newest.at, target);
-    let glide = |gliding: &mut Session, ms| {
-        gliding.take_step(|stepping, parts| Ok(stepping.continue_glide(parts, ms)))
-    };
-    glide(&mut session, 100.0).expect("it is recorded");
-    assert!((1..newest.at).contains(&session.playback.shown().at));
-    assert!(!session.playback.is_live());
-    glide(&mut session, 1_000.0).expect("it is recorded");
-    assert_eq!(session.playback.shown().events, newest.events);
-    assert!(session.playback.is_live() && !session.stepping.is_gliding());
+    assert!(session.player.playback.is_live());
+    assert_eq!(session.player.playback.shown(), newest);
 }
 
 #[test]
 fn a_branch_among_the_prepared_actions_belongs_to_the_user_and_has_its_own_event_list() {
     let mut session = fresh();
     let filter = EventFilter::default();
-    let before = session.filter_events(&filter, true).total;
-    assert!(session.origin.prepared() > 0);
+    let before = session.events().filter(&filter, true).total;
+    assert!(session.player.origin.prepared() > 0);
     crash_at_the_beginning(&mut session);
-    assert_eq!(session.origin.prepared(), 0);
-    let after = session.filter_events(&filter, true).total;
+    assert_eq!(session.player.origin.prepared(), 0);
+    let after = session.events().filter(&filter, true).total;
     assert!((1..before).contains(&after), "{after} of {before}");
-    assert_eq!(session.event_rows(0..before).len(), after);
+    assert_eq!(session.events().rows(0..before).len(), after);
 }
 
 #[test]
 fn a_deleted_branch_takes_its_comparison_along_and_can_be_restored() {
     let mut session = fresh();
-    let first = session.branch();
+    let first = session.player.branch();
     crash_at_the_beginning(&mut session);
-    let second = session.branch();
-    session.switch_branch(first).expect("it exists");
+    let second = session.player.branch();
+    session.player.switch_branch(first).expect("it exists");
     session
+        .player
         .compare_branches([first, second])
         .expect("both exist");
-    assert!(session.findings.of_branches().comparison.is_some());
+    assert!(session.player.findings.of_branches().comparison.is_some());
 
-    session.delete_branch(second).expect("it is not active");
-    let findings = session.findings.of_branches();
+    session
+        .player
+        .delete_branch(second)
+        .expect("it is not active");
+    let findings = session.player.findings.of_branches();
     assert!(findings.comparison.is_none() && findings.deleted.is_some());
 
-    session.undelete_branch().expect("it was kept");
-    assert!(session.branches.get(second).is_some());
-    assert_eq!(session.findings.of_branches().deleted, None);
+    session.player.undelete_branch().expect("it was kept");
+    assert!(session.player.branches.get(second).is_some());
+    assert_eq!(session.player.findings.of_branches().deleted, None);
 }
 
 #[test]
@@ -97,7 +87,9 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
         panic!("the lesson exists");
     };
     let right_answer = |random| {
-        let mut session = Session::open_question(QuizQuestion { lesson, step: 1 }, random).unwrap();
+        let mut session = Session::from(
+            Coursework::open_question(QuizQuestion { lesson, step: 1 }, random).unwrap(),
+        );
         while session.is_busy() {
             session.continue_work(|| false).unwrap();
         }
@@ -114,18 +106,18 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
 fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
     let mut session = fresh();
     let node = NodeId::new(1).unwrap();
-    session.seek(0).unwrap();
+    session.player.seek(0).unwrap();
     session.step_through(node, "etcdctl put k emma").unwrap();
-    let caption = session.throttled_view().caption.unwrap();
+    let caption = throttled_view(&session).caption.unwrap();
     assert!(
         matches!(&caption.sentence, Sentence::Proposed { subject, .. } if subject.value() == Some(b"emma"))
     );
-    assert_eq!(session.branches.list().count(), 2);
-    session.submit_now(node, "run 3s");
-    assert!(session.needs_time());
-    session.step(StepKind::Change.into()).unwrap();
-    session.finish_glide().unwrap();
-    assert!(session.console.advances_time() && !session.needs_time());
+    assert_eq!(session.player.branches.list().count(), 2);
+    session.player.submit_now(node, "run 3s");
+    assert!(session.player.needs_time());
+    session.player.step(StepKind::Change.into()).unwrap();
+    session.player.take_step(Playback::finish_glide).unwrap();
+    assert!(session.player.console.advances_time() && !session.player.needs_time());
 }
 
 #[test]
@@ -137,14 +129,14 @@ fn a_click_starts_a_node_from_the_directory_that_has_replaced_its_own() {
         "mv /var/lib/etcd /var/lib/old",
         "etcdutl snapshot restore a.db --data-dir /var/lib/etcd",
     ] {
-        session.submit_now(node, line);
-        let run = session.branches.run_mut();
+        session.player.submit_now(node, line);
+        let run = session.player.branches.run_mut();
         for _ in 0..500 {
             run.step();
-            session.console.poll(run);
+            session.player.console.poll(run);
         }
     }
-    session.catch_up();
+    session.player.catch_up();
     session.toggle_node(node).expect("the node is up");
     session.toggle_node(node).expect("the node is down");
     let member = session.run().member(node).expect("it runs etcd");
@@ -153,17 +145,23 @@ fn a_click_starts_a_node_from_the_directory_that_has_replaced_its_own() {
 
 #[test]
 fn a_page_that_joins_a_live_cluster_does_not_stay_at_its_first_caption() {
-    let mut page = Session::follow(&run_log::first_line(&Setup::default(), 7), false).unwrap();
+    let mut page =
+        Session::from(Remote::follow(&run_log::first_line(&Setup::default(), 7), false).unwrap());
     let mut told_after_frame = |until| {
-        page.receive(&run_log::mark_line(&Mark {
+        let mark = run_log::mark_line(&Mark {
             until,
             checkpoint: None,
-        }))
-        .unwrap();
+        });
+        page.remote
+            .as_mut()
+            .unwrap()
+            .receive(&mark, &mut page.player)
+            .unwrap();
         page.advance(16.0, Some(Speed::default()), f64::INFINITY)
             .unwrap();
-        page.tell(Speed::default(), true);
-        page.playback
+        page.player.tell(Speed::default(), true);
+        page.player
+            .playback
             .told()
             .phase
             .as_ref()

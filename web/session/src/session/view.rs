@@ -69,9 +69,11 @@ pub struct View {
     pub shows_all: bool,
     /// Whether the user steps through a write, so that the arrow keys do not return to a lesson.
     pub steps_through: bool,
+    /// Whether the lecturer has asked for single steps, so that the arrow keys do not move by phases.
+    pub takes_single_steps: bool,
     /// What the user has chosen to see of a test of programs.
     pub inspection: Option<Inspection>,
-    /// Whether the run before the last clean start is kept.
+    /// Whether *Previous run* leads anywhere.
     pub has_former: bool,
     /// The number of the run that the last clean start began.
     pub fresh_run: Option<u64>,
@@ -80,7 +82,11 @@ pub struct View {
     pub setup: Rc<Setup>,
     /// The number of runs that the app showed before.
     pub runs: u64,
+    /// What identifies the run for as long as it is kept, also while the user is elsewhere.
+    pub run_key: u64,
     pub playing: bool,
+    /// Whether playing has stopped by itself at an outcome, so that the next action lets it go on.
+    pub is_held: bool,
     pub speed: Speed,
     /// The kind of event that a step goes to.
     pub step_kind: StepKind,
@@ -276,7 +282,7 @@ impl View {
 
     /// The practice question, unless a lesson has its place.
     pub fn open_exercise(&self) -> Option<Rc<Exercise>> {
-        if self.screen.is_lesson() {
+        if self.screen.shows_run() {
             return None;
         }
         self.exercise().cloned()
@@ -327,6 +333,11 @@ impl View {
         reads_like_question(entry).then_some(&entry.line)
     }
 
+    /// Whether the arrow keys and a slide remote move from phase to phase, rather than by single steps.
+    pub fn moves_by_phases(&self) -> bool {
+        self.page == PageView::Presenting && !self.takes_single_steps
+    }
+
     /// Whether stories end with an outcome in this system.
     pub fn has_outcomes(&self) -> bool {
         self.setup.system_kind() != SystemKind::Maelstrom
@@ -353,7 +364,8 @@ impl View {
     /// What a learner who reads a lesson alone may now do in the picture, instead of pressing *Next*.
     pub fn invitation(&self) -> Option<Invitation> {
         let lesson = self.throttled.lesson.as_ref()?;
-        let reads_alone = self.page == PageView::Full && self.question().is_none();
+        let is_drawn = self.picture == Picture::Cluster && self.seen_by().is_none();
+        let reads_alone = self.page == PageView::Full && self.question().is_none() && is_drawn;
         if reads_alone && lesson.arrived && !lesson.left {
             lesson.invitation
         } else {
@@ -481,16 +493,6 @@ pub struct EventRow {
     pub own_type: Option<Cow<'static, str>>,
     /// The promise that this event is the first to violate.
     pub violated: Option<Promise>,
-}
-
-/// The size of the event list, and the shown event in it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EventListing {
-    pub total: usize,
-    /// The index of the last event at or before the shown moment.
-    pub shown_index: Option<usize>,
-    /// The types of the messages of the run.
-    pub types: Vec<Cow<'static, str>>,
 }
 
 /// Everything about an event.

@@ -11,7 +11,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::browser;
 use crate::model::{SessionSummary, Speed, StorageError};
 
-use super::sessions::{SessionStorage, to_text};
+use super::sessions::SessionStorage;
 use super::tab;
 
 /// The minimum time between the starts of two saves, in ms.
@@ -26,7 +26,7 @@ const MIN_INTERVAL_PER_COST: f64 = 20.0;
 pub struct Fingerprint {
     /// The number of the run in this tab.
     pub run: u64,
-    pub has_task: bool,
+
     pub branch: BranchId,
     /// The ids and names of all branches.
     pub branches: Vec<(BranchId, String)>,
@@ -88,13 +88,13 @@ impl Autosave {
     pub(crate) fn start_session(&self, id: Option<String>) {
         let lock = self.0.storage.lock();
         let is_id_reusable = self.0.last_saved.take().is_some() && !self.0.has_changes.get();
+        self.0.has_changes.set(id.is_some());
         match id {
             Some(id) if id == lock.id() => {}
             Some(id) => lock.acquire(id),
             None if is_id_reusable => {}
             None => lock.acquire(tab::new_id()),
         }
-        self.0.has_changes.set(false);
     }
 
     /// The time until the session should be saved, in ms; `None` if that is not necessary or
@@ -119,7 +119,7 @@ impl Autosave {
         self.0.storage.is_open() && self.0.last_saved.borrow().as_ref() != Some(session)
     }
 
-    /// Saves the session, and calls `done` with the error that is to be reported.
+    /// Saves the text that `write` returns, and calls `done` with the error that is to be reported.
     ///
     /// `is_complete` is false if only a part of a saved session could be restored: then the
     /// saved one is not overwritten.
@@ -128,7 +128,7 @@ impl Autosave {
         fingerprint: Fingerprint,
         is_complete: bool,
         summary: SessionSummary,
-        session: &glassraft_share::Session,
+        write: impl FnOnce() -> Result<String, StorageError>,
         done: impl FnOnce(Option<StorageError>) + 'static,
     ) {
         let inner = &self.0;
@@ -143,7 +143,7 @@ impl Autosave {
             ..summary
         };
         let started = browser::now_ms();
-        let text = to_text(session);
+        let text = write();
         let cost = browser::now_ms() - started;
         let interval = MIN_INTERVAL_MS.max(cost * MIN_INTERVAL_PER_COST);
         inner.next_save_ms.set(started + interval);

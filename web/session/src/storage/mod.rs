@@ -14,6 +14,7 @@
 
 mod autosave;
 mod database;
+mod own_run;
 mod progress;
 mod sessions;
 mod startup;
@@ -21,7 +22,8 @@ mod tab;
 
 pub use autosave::{Autosave, Fingerprint};
 pub use progress::is_stored;
-pub use sessions::SessionStorage;
+pub use sessions::{SessionStorage, to_text};
 pub use startup::{StartupState, load_startup};
 
+pub(crate) use own_run::OwnRunNote;
 pub(crate) use progress::{latest_progress, store_advance, stored_progress};

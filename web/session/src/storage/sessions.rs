@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use glassraft_share::session;
 
-use crate::model::{MAX_BYTES, MAX_NAMED, MAX_UNNAMED, SessionList, SessionSummary, StorageError};
+use crate::model::{
+    MAX_BYTES, MAX_NAMED, MAX_UNNAMED, SessionList, SessionSummary, SessionToOpen, StorageError,
+};
 
 use super::database::Database;
 use super::tab::{self, SessionLock};
@@ -19,6 +21,8 @@ struct Inner {
     /// The database; `None` until it is open, and if the browser has none.
     database: RefCell<Option<Rc<Database>>>,
     lock: SessionLock,
+    /// The lock on the user's own run while another one is shown, so that no tab takes or deletes it.
+    set_aside: SessionLock,
 }
 
 impl SessionStorage {
@@ -40,18 +44,27 @@ impl SessionStorage {
         &self.0.lock
     }
 
-    /// All sessions but that of this tab.
+    /// Keeps the session with this id for this tab while it shows another one, or none.
+    pub(crate) fn set_aside(&self, id: Option<&str>) {
+        if id.unwrap_or_default() != self.0.set_aside.id() {
+            self.0.set_aside.hold(id.unwrap_or_default().to_owned());
+        }
+    }
+
+    /// All sessions but those of this tab.
     pub async fn list(&self) -> Result<SessionList, StorageError> {
         let mut list = self.database()?.summaries().await?;
-        let own_id = self.0.lock.id();
-        list.sessions.retain(|summary| summary.id != own_id);
+        let own_ids = [self.0.lock.id(), self.0.set_aside.id()];
+        list.sessions
+            .retain(|summary| !own_ids.contains(&summary.id));
         Ok(list)
     }
 
     /// Reads a session.
-    pub async fn read(&self, id: &str) -> Result<glassraft_share::Session, StorageError> {
+    pub async fn read(&self, id: &str) -> Result<SessionToOpen, StorageError> {
         let text = self.text(id).await?;
-        session::read(&text).map_err(StorageError::Damaged)
+        let saved = session::read(&text).map_err(StorageError::Damaged)?;
+        Ok(SessionToOpen::new(saved, session::read_material(&text)))
     }
 
     /// Reads the text of a session, which is the content of a session file.
@@ -59,21 +72,8 @@ impl SessionStorage {
         self.database()?.text(id).await
     }
 
-    /// Saves a named session: over that of `summary.id`, or as a new one if the id is empty.
-    pub async fn save(
-        &self,
-        summary: SessionSummary,
-        session: &glassraft_share::Session,
-    ) -> Result<(), StorageError> {
-        self.save_text(summary, &to_text(session)?).await
-    }
-
-    /// Saves a named session as [`Self::save`] does, but takes the session's text.
-    pub async fn save_text(
-        &self,
-        mut summary: SessionSummary,
-        text: &str,
-    ) -> Result<(), StorageError> {
+    /// Saves the text of a named session: over that of `summary.id`, or as a new one if the id is empty.
+    pub async fn save(&self, mut summary: SessionSummary, text: &str) -> Result<(), StorageError> {
         if summary.id.is_empty() {
             let sessions = self.database()?.summaries().await?.sessions;
             let named = sessions.iter().filter(|session| session.name.is_some());
@@ -123,10 +123,13 @@ impl SessionStorage {
 }
 
 /// The text of a session file, after checking that it can be read again.
-pub(super) fn to_text(session: &glassraft_share::Session) -> Result<String, StorageError> {
+pub fn to_text(
+    session: &glassraft_share::Session,
+    material: Option<&str>,
+) -> Result<String, StorageError> {
     session::check(session).map_err(StorageError::ExceedsLimits)?;
     let mut text = String::new();
     // Writing to a string cannot fail.
-    let _infallible = session::write(&mut text, session);
+    let _infallible = session::write_with_material(&mut text, session, material);
     Ok(text)
 }

@@ -6,6 +6,7 @@
 //!   moment.
 //! - A page without a link restores the newest session that no other tab has locked, if the
 //!   user did anything in it, and shows a notice.
+//! - If the tab showed anything but the user's own run, that run is restored as well, and waits as it did.
 //! - An embedded page restores and saves nothing: a page can embed several, and their tab has only
 //!   one session.
 
@@ -23,6 +24,7 @@ use crate::model::{
 };
 
 use super::database::Database;
+use super::own_run::OwnRunNote;
 use super::sessions::SessionStorage;
 use super::tab::{self, NavigationType};
 
@@ -35,6 +37,8 @@ const DATABASE_TIMEOUT_MS: u32 = 2_000;
 pub struct StartupState {
     /// The session to restore; `None` for the run of the address.
     pub session: Option<SessionToOpen>,
+    /// The user's own run if it has been set aside, with what the database has of it.
+    pub(crate) own_run: Option<(OwnRunNote, Option<SessionToOpen>)>,
     pub notice: Option<Notice>,
     pub storage: SessionStorage,
 }
@@ -51,6 +55,7 @@ pub fn load_startup(done: impl FnOnce(StartupState) + 'static) {
                 // Saving starts when the database opens later.
                 done(StartupState {
                     storage,
+                    own_run: own_run_note().map(|note| (OwnRunNote { id: None, ..note }, None)),
                     ..StartupState::default()
                 });
             }
@@ -63,15 +68,37 @@ pub fn load_startup(done: impl FnOnce(StartupState) + 'static) {
             Err(StorageError::Unavailable) => (None, None),
             Err(error) => (None, Some(Some(Notice::RestoreFailed(error)))),
         };
+        let own_run = find_own_run(&storage).await;
         drop(timeout);
         if let Some(done) = done.take() {
             done(StartupState {
                 session,
+                own_run,
                 notice: notice.flatten(),
                 storage,
             });
         }
     });
+}
+
+fn own_run_note() -> Option<OwnRunNote> {
+    OwnRunNote::read().filter(|_| PageView::split(&browser::fragment()).1 != PageView::Embedded)
+}
+
+async fn find_own_run(storage: &SessionStorage) -> Option<(OwnRunNote, Option<SessionToOpen>)> {
+    let mut note = own_run_note()?;
+    let saved = match &note.id {
+        Some(id) => storage.read(id).await.ok(),
+        None => None,
+    };
+    // A duplicated tab has a copy of the note, and must not write to the same session.
+    let taken = if tab::navigation_type() == NavigationType::Reload {
+        Vec::new()
+    } else {
+        tab::locked_ids().await
+    };
+    note.id.take_if(|id| saved.is_none() || taken.contains(id));
+    Some((note, saved))
 }
 
 /// The session to restore, with a notice if it is not obvious why.
@@ -87,6 +114,9 @@ async fn find_session(
     let list = database.summaries().await;
     storage.set_database(database);
     let sessions = list?.sessions;
+    if Screen::is_cover(fragment) {
+        return Ok(None);
+    }
     let context = StartupContext {
         navigation: tab::navigation_type(),
         has_link: !fragment.is_empty(),
@@ -98,15 +128,19 @@ async fn find_session(
         return Ok(None);
     };
     let summary = selected.summary;
-    let mut session = storage.read(&summary.id).await?;
-    let is_covered = Screen::is_cover(fragment);
-    if context.has_link && fragment != summary.fragment && !is_covered {
+    let SessionToOpen {
+        mut session,
+        material,
+        ..
+    } = storage.read(&summary.id).await?;
+
+    if context.has_link && fragment != summary.fragment {
         // The address and the session are not saved at the same time. Either can have more actions, or they are two
         // different runs.
         let run = match TaskSource::from_fragment(fragment) {
             Some(Ok((_, Some(run)))) => run,
             Some(_) => return Ok(None),
-            None => fragment,
+            None => link::run_in(fragment).unwrap_or(fragment),
         };
         let Ok(mut linked) = link::decode_with(run, RunStart::default()) else {
             return Ok(None);
@@ -120,16 +154,21 @@ async fn find_session(
         } else {
             (&linked.setup, linked.seed) == (&session.branches.setup, session.branches.seed)
         };
-        if !fits {
+        // The address says to which lesson or task the run belongs, if to any.
+        let is_within = material.as_ref().map_or(run == fragment, |own| {
+            fragment.starts_with(&format!("{own}&"))
+        });
+        if !fits || !is_within && summary.task().is_none() {
             return Ok(None);
         }
     }
     let session = SessionToOpen {
         session,
+        material,
         id: selected.keep_id.then(|| summary.id.clone()),
         playing: summary.playing,
         speed: summary.speed(),
-        task: if context.has_link && !is_covered {
+        task: if context.has_link {
             TaskToOpen::of(fragment, summary.task_owner)
         } else {
             summary.task()
@@ -189,7 +228,7 @@ fn select<'a>(
         return None;
     }
     let candidates: Vec<&SessionSummary> = unnamed
-        .filter(|summary| summary.has_changes() && !is_locked(summary))
+        .filter(|summary| summary.has_changes() && !summary.is_borrowed && !is_locked(summary))
         .collect();
     let own = candidates.iter().copied().find(is_own);
     Some(SelectedSession {

@@ -101,6 +101,11 @@ impl SessionLock {
     /// Locks and stores another id, and releases the one before.
     pub(super) fn acquire(&self, id: String) {
         store_id(&id);
+        self.hold(id);
+    }
+
+    /// Locks another id, and releases the one before. An empty id locks nothing.
+    pub(super) fn hold(&self, id: String) {
         if let Some(release) = self.release.take() {
             // Resolving a promise cannot fail.
             let _never_fails = release.call0(&JsValue::NULL);
@@ -109,7 +114,7 @@ impl SessionLock {
             *self.release.borrow_mut() = Some(resolve);
         });
         let hold = Closure::once_into_js(move || promise);
-        if let Some(locks) = locks() {
+        if let Some(locks) = locks().filter(|_| !id.is_empty()) {
             let arguments = Array::of2(&format!("{LOCK_PREFIX}{id}").into(), &hold);
             let _asked = call(&locks, "request", &arguments);
         }

@@ -13,12 +13,12 @@ use crate::texts;
 use crate::ui::shared::widgets::phrase_html;
 use crate::words::futures as words;
 
-/// The name of an offer for tests, and its key among all questions.
-pub(crate) fn name_and_key(offer: &FuturesCommand) -> (&'static str, &'static str) {
+/// The name of an offer's button.
+pub(crate) fn offer_name(offer: &FuturesCommand) -> &'static str {
     match offer {
-        FuturesCommand::Ask(FuturesQuestion::Survival(_)) => ("survival", "4"),
-        FuturesCommand::Ask(FuturesQuestion::Winner) => ("winner", "5"),
-        _ => ("return", "6"),
+        FuturesCommand::Ask(FuturesQuestion::Survival(_)) => "survival",
+        FuturesCommand::Ask(FuturesQuestion::Winner) => "winner",
+        _ => "return",
     }
 }
 

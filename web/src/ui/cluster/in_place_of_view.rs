@@ -23,7 +23,7 @@ pub(crate) fn use_inspection() -> Inspection {
     let (chosen, events, _run) = use_view(|view| (view.inspection, shown_events(view), view.runs));
     let anomaly = || {
         store.query(|session| {
-            let checks = session.program_checks()?;
+            let checks = session.programs().checks()?;
             let in_logs = checks
                 .kafka
                 .anomaly
@@ -67,7 +67,7 @@ pub(crate) fn InspectionButtons() -> Html {
     let _shown = use_view(|view| (shown_events(view), view.runs));
     let has_backup = store.query(|session| session.backup().is_some());
     let (has_logs, has_cycle) = store.query(|session| {
-        let checks = session.program_checks();
+        let checks = session.programs().checks();
         checks.map_or((false, false), |all| {
             (!all.kafka.logs.is_empty(), all.transactions.cycle.is_some())
         })

@@ -1,7 +1,6 @@
 //! The destination *Cluster*: the views of the user's run, the panel beside them, and the controls below them.
 
 pub(crate) mod actions;
-pub(crate) mod caption;
 pub(crate) mod client;
 pub(crate) mod embedded;
 pub(crate) mod entry_texts;

@@ -37,7 +37,7 @@ fn tab(store: &Store, destination: Destination, current: Destination) -> Html {
 #[component]
 pub(super) fn Destinations() -> Html {
     let store = use_store();
-    let (current, _) = use_view(|view| (view.destination(), view.language));
+    let (current, _) = use_view(|view| (view.screen.destination(), view.language));
     html! { <nav class="destinations" aria-label={header::name()}>{ for ALL.map(|own| tab(&store, own, current)) }</nav> }
 }
 
@@ -50,7 +50,7 @@ pub(super) struct InMenuProps {
 #[component]
 pub(super) fn DestinationsInMenu(props: &InMenuProps) -> Html {
     let store = use_store();
-    let (current, _) = use_view(|view| (view.destination(), view.language));
+    let (current, _) = use_view(|view| (view.screen.destination(), view.language));
     let listed = ALL
         .into_iter()
         .filter(|own| !(props.omits_learn && *own == Destination::Learn));

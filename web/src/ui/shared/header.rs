@@ -8,10 +8,12 @@ use icondata_lu::{LuMenu, LuPresentation, LuShare};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::model::{Destination, ManualPage, Notice, PageDialog, PageView, Screen, Theme};
+use crate::model::{
+    Destination, ManualPage, Notice, PageDialog, PageView, Screen, Shareable, Theme,
+};
 use crate::session::{
-    ClassCommand, FollowedCluster, LearnCommand, LectureCommand, LessonView, SessionCommand, Store,
-    View, use_store, use_view,
+    ClassCommand, FollowedCluster, LearnCommand, LessonView, SessionCommand, Store, View,
+    use_store, use_view,
 };
 use crate::texts::{self, Piece, Voice, phrase};
 use crate::ui::cluster::actions::on_click;
@@ -32,7 +34,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let store = use_store();
     let (system, nodes) = use_view(|view| (view.start.system, view.cluster_size()));
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
-    let (screen, destination) = use_view(|view| (view.screen.clone(), view.destination()));
+    let screen = use_view(|view| view.screen.clone());
     let subject = use_view(Subject::of);
     let (cluster, is_real) =
         use_view(|view| (view.throttled.cluster.clone(), view.report().is_some()));
@@ -47,22 +49,24 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let may_vote = use_view(|view| view.class.report().is_some() && view.question().is_none());
     let (voice, theme) = use_view(|view| (view.voice, view.theme));
     let opens = |dialog: PageDialog| props.on_dialog.reform(move |_: MouseEvent| dialog);
-    // In an assignment, a student would take the link under *Share* for the one to hand in.
-    let may_share = !is_real && screen.name().is_none() && !matches!(screen, Screen::Assignment(_));
+
     let has_systems = matches!(screen, Screen::SideBySide(_));
     let buttons = html! {
-        if may_share {
-            if !has_systems {
+        <>
+            if !is_real && screen.shareable() != Shareable::Nothing {
                 <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()}
                     icon={LuShare} weight={Weight::Quiet} onclick={opens(PageDialog::Share)} />
             }
-            <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()}
-                icon={LuPresentation} weight={Weight::Quiet} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
-            if may_vote && (has_lesson || has_systems) {
+            if !is_real && screen.can_be_presented() {
+                <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()}
+                    icon={LuPresentation} weight={Weight::Quiet}
+                    onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
+            }
+            if may_vote && screen.has_votes() {
                 <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()}
                     onclick={store.on_click(ClassCommand::Open)} />
             }
-        }
+        </>
     };
     let leave = subject.clone().map(|open| {
         html! {
@@ -71,7 +75,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             </Button>
         }
     });
-    let is_in_lesson = has_lesson && screen == Screen::Run;
+    let is_in_lesson = has_lesson && screen == Screen::Lesson;
     let is_plain = use_view(|view| {
         view.throttled
             .lesson
@@ -83,7 +87,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let lacks_bar = browser::use_phone() && (screen.shows_run() || has_systems) && !is_real;
     let offers_learn = lacks_bar && subject.is_none() && cluster.is_none() && !has_lecture;
     // Where the header has no room for its usual buttons, they move into the menu.
-    let is_folded = is_in_lesson || offers_learn;
+    let is_folded =
+        is_in_lesson || offers_learn || lacks_bar && matches!(screen, Screen::Example(_));
     html! {
         <header class={classes!("head", (subject.is_some() || cluster.is_some()).then_some("with-subtitle"))}>
             <h1><span class="logo" /><span class="name">{ texts::header::name() }</span></h1>
@@ -109,7 +114,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             if has_left_cluster {
                 <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
-            if destination == Destination::Cluster && cluster.is_none() {
+            if matches!(screen, Screen::OwnRun | Screen::Example(_)) && cluster.is_none() {
                 <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}
                     weight={Weight::Quiet}>
                     <RunMenu />
@@ -146,7 +151,7 @@ fn manual_page(view: &View) -> ManualPage {
         Some(page) => page,
         None if view.report().is_some() => ManualPage::RealClusters,
         None if view.work_of_task().is_some() => ManualPage::Homework,
-        None if view.destination() == Destination::Learn => ManualPage::Learning,
+        None if view.screen.destination() == Destination::Learn => ManualPage::Learning,
         None if run.frame.has_kubernetes() => ManualPage::Kubernetes,
         None if run.cluster.is_some() && system == SystemKind::Etcd => ManualPage::Live,
         None => ManualPage::of_system(system),
@@ -168,6 +173,7 @@ struct Subject {
 impl Subject {
     fn of(view: &View) -> Option<Self> {
         let (title, test_id) = match &view.screen {
+            Screen::Example(_) => (texts::header::example().to_owned(), "leave-example"),
             screen if screen.shows_run() => {
                 return Self::of_task(view).or_else(|| Self::of_lesson(view));
             }
@@ -280,7 +286,7 @@ fn RunMenu() -> Html {
                 { seed(&store, start.seed) }
             }
             <Button test_id="run-before" label={texts::header::run_before()} title={texts::header::run_before_hint()}
-                is_disabled={!has_former} onclick={store.on_click(LectureCommand::SwapRuns)} />
+                is_disabled={!has_former} onclick={store.on_click(SessionCommand::SwapRuns)} />
         </>
     }
 }

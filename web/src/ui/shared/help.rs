@@ -40,7 +40,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 31] = [
+    let all: [(&[&'static str], &'static str); 33] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -51,7 +51,7 @@ fn keys() -> Html {
             &[texts::undo::undo_key(), texts::undo::redo_key()],
             texts::undo::help(),
         ),
-        (&["."], texts::help::play_or_darken()),
+        (&["."], texts::help::darken()),
         (&[","], texts::views::next()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
@@ -64,6 +64,8 @@ fn keys() -> Html {
         (&["K"], texts::knowledge::key()),
         (&["N", "Z"], texts::help::start_anew()),
         (&["S"], texts::help::speaker()),
+        (&["F", "X"], texts::help::stop_presenting()),
+        (&["⇧", "←", "→"], texts::help::single_steps()),
         (&["O", "0"], texts::plan::keys()),
         (&["+", "−"], texts::help::change_speed()),
         (&["1", "…", "9"], texts::help::crash_or_restart()),

@@ -1,4 +1,5 @@
-//! What the user has chosen or typed in a component outlasts it, because a change of language makes all components anew.
+//! What the user has chosen or typed in a component outlasts it, because a change of language or a visit to another screen makes the
+//! component anew.
 
 use std::any::Any;
 use std::cell::RefCell;
@@ -43,4 +44,31 @@ where
     );
     exchange(&kept, name, (run, language, (*state).clone()));
     state
+}
+
+/// The maximum number of unfinished inputs of one kind that are kept. The oldest is forgotten first.
+const MAX_UNFINISHED: usize = 50;
+
+/// Keeps an unfinished input under the number of what it belongs to, such as a run.
+pub(crate) fn keep_unfinished<T: 'static>(kept: &Kept, name: &'static str, owner: u64, input: T) {
+    let mut all: Vec<(u64, T)> = exchange(kept, name, Vec::new()).unwrap_or_default();
+    all.retain(|(other, _)| *other != owner);
+    if all.len() == MAX_UNFINISHED {
+        all.remove(0);
+    }
+    all.push((owner, input));
+    exchange(kept, name, all);
+}
+
+/// The input that was left unfinished under this number.
+pub(crate) fn unfinished<T: Clone + 'static>(
+    kept: &Kept,
+    name: &'static str,
+    owner: u64,
+) -> Option<T> {
+    let values = kept.borrow();
+    let all: &Vec<(u64, T)> = values.get(name)?.downcast_ref()?;
+    all.iter()
+        .find(|(other, _)| *other == owner)
+        .map(|(_, input)| input.clone())
 }

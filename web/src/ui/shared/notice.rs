@@ -7,9 +7,7 @@ use icondata_lu::LuX;
 use yew::prelude::*;
 
 use crate::model::{Notice, PageView};
-use crate::session::{
-    LearnCommand, LectureCommand, SessionCommand, Store, View, use_store, use_view,
-};
+use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::ui::shared::dates;
 use crate::ui::shared::widgets::{Button, Weight, phrase_html};
 use crate::{browser, texts};
@@ -86,12 +84,7 @@ fn offer(notice: &Notice) -> Option<(&'static str, String, SessionCommand)> {
         Notice::RunReplaced | Notice::RunStarted => (
             "back-to-run",
             texts::header::run_before().into(),
-            LectureCommand::SwapRuns.into(),
-        ),
-        Notice::TaskLeft(task) => (
-            "back-to-task",
-            texts::tasks::back().into(),
-            LearnCommand::ReturnToTask(task.clone()).into(),
+            SessionCommand::SwapRuns,
         ),
         Notice::PromiseBroken { at, .. } => (
             "to-broken",

@@ -2,6 +2,8 @@
 //!
 //! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
 //! there letters act. In a step with a question, they are answers. Only `Y`, with which no command begins, asks why in both modes.
+//!
+//! Escape closes one thing at a time. It never leaves the presenter mode, because a lecturer often presses it once too often.
 
 use glassraft_base::NodeId;
 use glassraft_world::SystemKind;
@@ -9,11 +11,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use crate::model::{
-    Inspection, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic, next_picture,
+    Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic,
+    next_picture,
 };
 use crate::session::{
-    ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView, PlanCommand,
-    SessionCommand, Store, TableCommand, TraceCommand, View, WaitStatus,
+    ChangeCommand, ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView,
+    PlanCommand, SessionCommand, Store, TableCommand, TraceCommand, View, WaitStatus,
 };
 use crate::ui::cluster::actions::{
     OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
@@ -53,6 +56,10 @@ pub(crate) enum KeyAction {
     /// Write the value that the user has typed.
     WriteDraft,
     CloseForm,
+    /// Move the focus to the next question in the list, or else to the one before.
+    MoveAmongQuestions {
+        onwards: bool,
+    },
     /// Take the focus out of a text field, so that the keys are shortcuts again.
     LeaveField,
 }
@@ -103,7 +110,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     // No other key acts on the run behind the questions.
     let view = store.view();
     if view.lists_questions() || view.why.list().is_some() {
-        if has_modifier || event.repeat() || is_in("input, select, .search") {
+        if has_modifier
+            || event.repeat() && !key.starts_with("Arrow")
+            || is_in("input, select, textarea, .search")
+        {
             return None;
         }
         return match view.why.list() {
@@ -130,13 +140,23 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if is_in(SCROLLING) && (key.starts_with("Page") || key.starts_with("Arrow")) {
         return None;
     }
-    let meaning = of_key(&key, store)?;
+    let meaning = match of_key(&key, store)? {
+        KeyAction::Send(SessionCommand::StepToPhase) if event.shift_key() => {
+            KeyAction::Send(SessionCommand::Step)
+        }
+        KeyAction::Send(SessionCommand::StepBackToPhase) if event.shift_key() => {
+            KeyAction::Send(SessionCommand::StepBack)
+        }
+        other => other,
+    };
     // A held key repeats steps, but no other action.
     let may_repeat = matches!(
         meaning,
         KeyAction::Send(
             SessionCommand::Step
                 | SessionCommand::StepBack
+                | SessionCommand::StepToPhase
+                | SessionCommand::StepBackToPhase
                 | SessionCommand::SetSpeed(_)
                 | SessionCommand::Trace(_)
         )
@@ -196,7 +216,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         // A page that is served by a process with a cluster of its own starts no other cluster.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
         "z" | "Z" if view.throttled.other_ending.is_some() => SessionCommand::SwapEndings,
-        "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
+        "z" | "Z" if view.has_former => SessionCommand::SwapRuns,
         "c" | "C" => cut_or_heal(view)?,
         "k" | "K" => see_as_follower(view)?,
         "l" | "L" => kill_leader(view)?,
@@ -204,11 +224,21 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
             let mut nodes = view.frame.nodes.iter();
             SessionCommand::ToggleNode(nodes.find(|node| node.role().is_none())?.node)
         }
-        "b" | "B" | "." => LectureCommand::ToggleBlank.into(),
-        "f" | "F" if view.playing => SessionCommand::TogglePlay,
-        "Escape" if !matches!(view.screen, Screen::Trial(_)) => {
-            SessionCommand::ShowPage(PageView::Full)
+        "f" | "F" => SessionCommand::Freeze,
+        _ => return None,
+    })
+}
+
+/// The keys that mean the same on every screen, unless the screen has a use for them.
+fn common_key(key: &str, view: &View) -> Option<SessionCommand> {
+    Some(match (key, view.page) {
+        (".", PageView::Full) | ("." | "b" | "B", PageView::Presenting)
+            if view.screen.can_be_presented() =>
+        {
+            LectureCommand::ToggleBlank.into()
         }
+        ("x" | "X", PageView::Presenting) => SessionCommand::ShowPage(PageView::Full),
+        ("Escape", PageView::Presenting) => SessionCommand::ShowNotice(Notice::HowToStopPresenting),
         _ => return None,
     })
 }
@@ -222,6 +252,11 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
         (Prompt::Request, "Enter") => return Some(KeyAction::WriteDraft),
         (Prompt::Request, _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
         (Prompt::Hand(_), _) => return None,
+        (Prompt::WhatIf, "ArrowDown" | "ArrowUp") => {
+            return Some(KeyAction::MoveAmongQuestions {
+                onwards: key == "ArrowDown",
+            });
+        }
         (Prompt::WhatIf, _) => ask_by_key(key, view)?,
     };
     Some(KeyAction::Send(command))
@@ -241,10 +276,10 @@ fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
         " " | "ArrowRight" | "PageDown" | "Enter" | "Escape" if shows_code && class.has_started => {
             ClassCommand::ToggleCode.into()
         }
-        "Escape" if shows_code => ClassCommand::Close.into(),
+        "x" | "X" if shows_code => ClassCommand::Close.into(),
         "q" | "Q" => ClassCommand::ToggleCode.into(),
         "v" | "V" if !shows_code && !view.shows_slide() => ClassCommand::AskAgain.into(),
-        "b" | "B" | "." if shows_code => LectureCommand::ToggleBlank.into(),
+
         _ => return None,
     })
 }
@@ -294,21 +329,6 @@ fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     })
 }
 
-/// The command for a key while systems are shown side by side. There is no run to step through, so keys only change the screen.
-fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
-    if view.page == PageView::Embedded {
-        return None;
-    }
-    Some(match key {
-        "b" | "B" | "." if view.page == PageView::Presenting => LectureCommand::ToggleBlank.into(),
-        "f" | "F" if view.page == PageView::Full => SessionCommand::ShowPage(PageView::Presenting),
-        "f" | "F" => SessionCommand::ShowPage(PageView::Full),
-        "Escape" if view.page == PageView::Presenting => SessionCommand::ShowPage(PageView::Full),
-        "Escape" => SessionCommand::Close,
-        _ => return None,
-    })
-}
-
 /// The command for a key while another screen covers the run. The run waits, so no key acts on it.
 fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
@@ -318,13 +338,15 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
         ("ArrowRight" | "PageDown", PageView::Presenting) => turn_answer(view, true),
         ("ArrowLeft" | "PageUp", PageView::Presenting) => turn_answer(view, false),
         ("Escape", PageView::Full) => Some(SessionCommand::Close),
-        ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
         _ => None,
     }
 }
 
-/// The command with which a slide remote reveals the next covered answer about a table of logs, or covers the last one again.
+/// The command with which a slide remote reveals the verdict on a changed rule or the next answer about a table, or covers it again.
 fn turn_answer(view: &View, reveals: bool) -> Option<SessionCommand> {
+    if view.shown_change().is_some() {
+        return Some(ChangeCommand::Cover(!reveals).into());
+    }
     let draft = view.edited_table()?;
     let cards = words::log_table::cards(&draft);
     let mut topics = TableTopic::ALL
@@ -356,12 +378,16 @@ fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
     guess.or_else(|| match key {
         " " | "ArrowRight" | "PageDown" => Some(SessionCommand::NextPause),
         "ArrowLeft" | "PageUp" => Some(SessionCommand::PreviousPause),
-        "n" | "N" | "z" | "Z" | "b" | "B" | "." | "Escape" => presenter_key(key, view),
+        "n" | "N" | "z" | "Z" => presenter_key(key, view),
         _ => None,
     })
 }
 
 fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
+    of_screen_key(key, store).or_else(|| common_key(key, &store.view()).map(KeyAction::Send))
+}
+
+fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
     let view = store.view();
     if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, &view)) {
         return Some(action);
@@ -388,7 +414,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         return class_key(key, &view).map(KeyAction::Send);
     }
     if view.side_by_side().is_some() {
-        let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));
+        let command = class_key(key, &view).or_else(|| cover_key(key, &view));
         return command.map(KeyAction::Send);
     }
     if view.shows_slide() || view.asks_without_picture() {
@@ -411,7 +437,10 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     }
     let has_console = view.page == PageView::Full;
     let command = match key {
-        " " | "." => SessionCommand::TogglePlay,
+        " " => SessionCommand::TogglePlay,
+        "." => return None,
+        "ArrowRight" | "PageDown" if view.moves_by_phases() => SessionCommand::StepToPhase,
+        "ArrowLeft" | "PageUp" if view.moves_by_phases() => SessionCommand::StepBackToPhase,
         "ArrowRight" | "PageDown" => SessionCommand::Step,
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
         "," => match view.lesson_chart() {
@@ -435,6 +464,9 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         }
         "Escape" if is_waiting(&view) => SessionCommand::Cancel,
         "Escape" if matches!(view.screen, Screen::Trial(_)) => ExperimentCommand::Return.into(),
+        "Escape" if has_console && matches!(view.screen, Screen::Example(_)) => {
+            SessionCommand::Close
+        }
         "Escape" if has_console && view.throttled.task.is_some() => LearnCommand::LeaveTask.into(),
         key => {
             let Ok(number) = key.parse() else {

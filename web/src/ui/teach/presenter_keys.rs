@@ -99,7 +99,8 @@ pub(crate) fn KeyLine() -> Html {
             .as_ref()
             .is_some_and(|scene| scene.left)
     });
-    let steps_through = use_view(|view| view.steps_through);
+    let (steps_through, moves_by_phases) =
+        use_view(|view| (view.steps_through, view.moves_by_phases()));
     let can_skip =
         use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);
@@ -128,7 +129,7 @@ pub(crate) fn KeyLine() -> Html {
             };
             html! {
                 <>
-                    { arrows(has_lesson && !(has_left && steps_through)) }
+                    { arrows(has_lesson && !(has_left && steps_through) || moves_by_phases) }
                     if can_skip {
                         { key_button(">", ">", texts::outcomes::skip_key()) }
                     }

@@ -2,14 +2,13 @@
 //! or what a class votes on.
 
 use glassraft_component::component;
-use icondata_lu::LuX;
+use icondata_lu::{LuPause, LuPlay, LuX};
 use yew::prelude::*;
 
 use crate::model::PageView;
 use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::cluster::actions::OPEN_FORM;
-use crate::ui::cluster::caption::step_text;
 use crate::ui::cluster::futures::FuturesCount;
 use crate::ui::cluster::playback::ThinTimeline;
 use crate::ui::cluster::prompt::Prompted;
@@ -21,7 +20,7 @@ use crate::ui::cluster::what_happens_if::AskElsewhere;
 use crate::ui::cluster::why::WhyButton;
 use crate::ui::learn::lessons::LessonQuestion;
 use crate::ui::shared::notice::NoticePlace;
-use crate::ui::shared::widgets::{Button, Weight, key_button, phrase_html, use_lost_focus};
+use crate::ui::shared::widgets::{Button, Weight, icon, key_button, phrase_html, use_lost_focus};
 use crate::ui::teach::class::{Vote, is_voting};
 use crate::ui::teach::presenter_keys::{KeyLine, key_reminder};
 use crate::ui::teach::slide::Slide;
@@ -52,7 +51,7 @@ pub(crate) fn Presenting() -> Html {
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
     let on_sentence = store.on_click(OPEN_FORM);
     let keeps_rule_line = use_view(View::has_outcomes) && scene.is_none();
-    let told = use_view(step_text);
+    let told = use_view(View::step_text);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
@@ -72,7 +71,7 @@ pub(crate) fn Presenting() -> Html {
             <>
                 <Views kind={DisplayKind::Projected} {on_sentence}>
                     <Prompted />
-                    // The style sheet shows only the first of these that has something to say.
+                    // Beside the state of time, the style sheet shows only the first of these that has something to say.
                     <div class="presenter-line">
                         <NoticePlace />
                         <WhyNothingMoves />
@@ -80,6 +79,7 @@ pub(crate) fn Presenting() -> Html {
                         <OtherEnding />
                         <AskElsewhere />
                         <RuleLine />
+                        <TimeState />
                     </div>
                 </Views>
                 if let Some(scene) = scene { <LessonQuestion {scene} /> }
@@ -106,6 +106,17 @@ pub(crate) fn Presenting() -> Html {
             </main>
         </>
     }
+}
+
+/// Says whether time is moving, which the picture of a cluster at rest hardly shows.
+#[component]
+fn TimeState() -> Html {
+    let (state, sign, label) = match use_view(|view| (view.playing, view.is_held)) {
+        (true, _) => ("playing", LuPlay, texts::lecture::time_moves()),
+        (false, true) => ("held", LuPause, texts::lecture::time_waits()),
+        (false, false) => ("paused", LuPause, texts::lecture::time_is_paused()),
+    };
+    html! { <p class="time-state" data-testid="time-state" data-state={state}>{ icon(sign) }<span>{ label }</span></p> }
 }
 
 /// Blanks the screen, whatever it shows.

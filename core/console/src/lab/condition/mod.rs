@@ -274,6 +274,28 @@ impl Condition {
         }
     }
 
+    /// Whether the condition limits a count that can only grow, and that count is beyond the limit.
+    fn is_exceeded(&self, context: ConditionContext<'_>) -> bool {
+        match self {
+            Self::Count(
+                counted @ (Counted::Crashes(_) | Counted::Elections | Counted::Rejections(_)),
+                comparison,
+                limit,
+            ) => {
+                let count = counted.count(context.frame, context.past) as u64;
+                match comparison {
+                    Comparison::Equal | Comparison::LessOrEqual => count > *limit,
+                    Comparison::Less => count >= *limit,
+                    Comparison::NotEqual | Comparison::Greater | Comparison::GreaterOrEqual => {
+                        false
+                    }
+                }
+            }
+            Self::All(all) => all.iter().any(|condition| condition.is_exceeded(context)),
+            _ => false,
+        }
+    }
+
     /// Whether the condition asks if a property is violated.
     pub(crate) fn is_about_promises(&self) -> bool {
         self.contains(&|one| *one == Self::PropertyViolated)

@@ -161,6 +161,13 @@ impl Objective {
         progress.met.is_some()
     }
 
+    /// Whether the objective can no longer be met, whatever follows. `false` means only that this is not known.
+    pub fn is_lost(&self, progress: &Progress, context: ConditionContext<'_>) -> bool {
+        let is_closed =
+            |(route, place): (&Route, &Place)| route.0[place.stage].is_lost(place, context);
+        !progress.places.is_empty() && self.0.iter().zip(&progress.places).all(is_closed)
+    }
+
     /// What there is to see on the route that is met, or else on the one that is closest to its end, in a few words.
     pub fn seen(&self, progress: &Progress, context: ConditionContext<'_>) -> Wording {
         let places = progress.places.iter().enumerate();
@@ -299,6 +306,18 @@ impl Stage {
             progress.decided.is_none() && !self.conditions().any(|one| one.is_undecided(context))
         } else {
             progress.decided.is_some()
+        }
+    }
+
+    fn is_lost(&self, progress: &Place, context: ConditionContext<'_>) -> bool {
+        match (&progress.decided, &self.span) {
+            (Some(_), _) => self.is_prohibition(),
+            // A count begins anew whenever the condition after `while` does.
+            (None, Span::While(_)) => false,
+            (None, _) => {
+                !self.is_prohibition()
+                    && self.condition.is_exceeded(context.since(progress.entered))
+            }
         }
     }
 

@@ -10,7 +10,7 @@ use super::Student;
 const UNKNOWN: &str = "the links do not show which task was set; supply its name or file (--task on the command line)";
 
 const ASSIGNMENT: &str =
-    "the links belong to an assignment; supply its file (--task on the command line)";
+    "the links belong to an assignment; open its file as well (--task on the command line)";
 
 /// The task that most links name, and a sentence about this choice. Texts that differ only in their prose count as one.
 /// A student can put another task into a link, so a text is taken only if several links have it, and more than half of

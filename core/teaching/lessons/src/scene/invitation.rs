@@ -71,10 +71,4 @@ impl Invitation {
         };
         Some(Self { deed, node: *node })
     }
-
-    /// Whether a click on this node, which crashes or restarts it, does just what the invitation asks for.
-    #[must_use]
-    pub fn is_click_on(self, node: NodeId) -> bool {
-        self.node == node && matches!(self.deed, Deed::Crash | Deed::Restart)
-    }
 }

@@ -1,5 +1,5 @@
 //! Links to lessons: `scene=NAME&pause=3` for a built-in one, and with the whole text in place of
-//! the name for any other.
+//! the name for any other. The link of a run can follow, if the user has tried something out at that pause.
 
 use glassraft_share::link;
 
@@ -68,7 +68,8 @@ impl SceneSource {
         let rest = [SCENE, LESSON]
             .iter()
             .find_map(|key| fragment.strip_prefix(key))?;
-        let (scene, number) = rest.split_once(PAUSE).unwrap_or((rest, ""));
+        let (scene, later) = rest.split_once(PAUSE).unwrap_or((rest, ""));
+        let number = later.split_once('&').map_or(later, |(first, _)| first);
         let pause = number
             .parse()
             .ok()

@@ -66,6 +66,8 @@ pub struct Judge {
     next_check_at: Option<Micros>,
     /// The states of all goals from each moment on at which one has changed, the oldest first.
     changes: Vec<(Position, Vec<GoalState>)>,
+    /// For each goal, the number of events from which on it can no longer hold, if that is known.
+    lost_after: Vec<Option<u64>>,
     /// The index of the last change after which the most goals held.
     best: usize,
     /// The number of actions that were read, with those of the preparation.
@@ -109,6 +111,7 @@ impl Judge {
             progress: task.objectives.iter().map(untouched).collect(),
             next_check_at: None,
             changes: Vec::new(),
+            lost_after: vec![None; task.goals.len()],
             best: 0,
             actions: 0,
             teller: Teller::new(setup.system_kind()),
@@ -156,6 +159,15 @@ impl Judge {
             Some((_, states)) => states.clone(),
             None => self.none_holds(wording!("the task has not started")),
         }
+    }
+
+    /// For each goal, whether it is known after a number of events that it can no longer hold in this run.
+    #[must_use]
+    pub fn lost_goals(&self, events: u64) -> Vec<bool> {
+        self.lost_after
+            .iter()
+            .map(|since| since.is_some_and(|first| first <= events))
+            .collect()
     }
 
     /// The first moment at which all goals held.
@@ -333,6 +345,11 @@ impl Judge {
             at,
         };
         self.next_check_at = None;
+        if self.foul.is_some() {
+            for since in &mut self.lost_after {
+                since.get_or_insert(moment.events);
+            }
+        }
         let mut states = match &self.foul {
             Some(foul) => self.none_holds(not_allowed(foul)),
             None => self.advance_goals(at),
@@ -371,11 +388,20 @@ impl Judge {
             },
         };
         let mut states = Vec::new();
-        for (objectives, progress) in self.task.objectives.iter().zip(&mut self.progress) {
+        for ((objectives, progress), lost_after) in self
+            .task
+            .objectives
+            .iter()
+            .zip(&mut self.progress)
+            .zip(&mut self.lost_after)
+        {
             let mut first_unmet = None;
             for (index, (objective, reached)) in objectives.iter().zip(&mut *progress).enumerate() {
                 if !objective.advance(reached, context) {
                     first_unmet.get_or_insert(index);
+                }
+                if objective.is_lost(reached, context) {
+                    lost_after.get_or_insert(context.frame.events);
                 }
                 let next = objective.next_check_at(reached, at);
                 self.next_check_at = self.next_check_at.into_iter().chain(next).min();

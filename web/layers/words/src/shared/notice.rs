@@ -21,6 +21,8 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
             texts::backup::unreadable(error.to_string())
         }
         Notice::UnreadableFile(FileError::Packed) => texts::backup::packed().into(),
+        Notice::UnreadableFile(FileError::Incomplete) => texts::notice::incomplete_file().into(),
+        Notice::UnreadableFile(FileError::Foreign) => texts::notice::foreign_file().into(),
         Notice::UnreadableFile(FileError::Gone) => texts::backup::gone().into(),
         Notice::UnreadableFile(FileError::NotText(error)) => {
             texts::notice::not_a_text(error.to_string())
@@ -54,7 +56,9 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
         ),
         Notice::ProgressLoaded => texts::learn::progress_loaded().into(),
         Notice::AttemptTooLong => texts::tasks::hand_in_too_long().into(),
-        Notice::TaskLeft(_) => texts::tasks::left().into(),
+        Notice::LessonChanged => texts::notice::lesson_changed().into(),
+        Notice::AnswerFirst => texts::notice::answer_first().into(),
+        Notice::HowToStopPresenting => texts::notice::how_to_stop_presenting().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
         Notice::WindowBlocked => texts::speaker::blocked().into(),

@@ -1,8 +1,6 @@
 //! Saved sessions.
 
-use crate::model::{
-    FileError, MAX_BYTES, MAX_NAMED, SavedAt, SessionMessage, SessionSummary, StorageError,
-};
+use crate::model::{MAX_BYTES, MAX_NAMED, SavedAt, SessionMessage, SessionSummary, StorageError};
 use crate::texts::{self, Phrase, phrase};
 
 /// The words of a message about saved sessions. A session without a name is called by its date, which `when` formats.
@@ -13,7 +11,6 @@ pub fn message(message: &SessionMessage, when: fn(SavedAt) -> String) -> Phrase 
     };
     match message {
         SessionMessage::Saved(name) => texts::sessions::was_saved(name),
-        SessionMessage::Imported(name) => texts::sessions::was_imported(name),
         SessionMessage::Exists(summary) => texts::sessions::exists(title(summary)),
         SessionMessage::Deleted(summary, _) => texts::sessions::was_deleted(title(summary)),
         SessionMessage::Failed(problem) => error(problem),
@@ -33,11 +30,6 @@ pub fn error(error: &StorageError) -> Phrase {
         StorageError::NotFound => texts::sessions::not_found().into(),
         StorageError::Damaged(error) => texts::sessions::invalid(error.to_string()),
         StorageError::NotText => texts::sessions::not_a_text().into(),
-        StorageError::File(error) => texts::sessions::not_imported(error.to_string()),
-        StorageError::Unreadable(FileError::NotText(error)) => {
-            texts::sessions::not_imported(error.to_string())
-        }
-        StorageError::Unreadable(_) => texts::sessions::unreadable_file().into(),
         StorageError::Browser(error) => texts::sessions::database_error(error),
     }
 }

@@ -66,7 +66,7 @@ impl Staging {
             Content::Lesson(source) => Self {
                 lesson: source.clone(),
                 table: None,
-                screen: Screen::Run,
+                screen: Screen::Lesson,
             },
             Content::Vote(vote) => Self::of_vote(vote),
             Content::Experiment(shown) => Self::generated(chart_lesson(shown), None),
@@ -92,7 +92,7 @@ impl Staging {
     fn generated(text: String, voted: Option<TableDraft>) -> Self {
         Self {
             lesson: SceneSource::Text(text),
-            screen: voted.as_ref().map_or(Screen::Run, |_| Screen::TableVote),
+            screen: voted.as_ref().map_or(Screen::Lesson, |_| Screen::TableVote),
             table: voted.map(Rc::new),
         }
     }

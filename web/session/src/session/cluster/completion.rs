@@ -1,19 +1,12 @@
 //! Completing typed lines.
 
-use crate::session::state::Session;
+use glassraft_run::Frame;
 
-impl Session {
-    /// The longest common start of all completions; `None` if it is not longer than the typed line.
-    pub fn complete(&self, line: &str) -> Option<String> {
-        // What the simulation offers may not exist in a real cluster.
-        let remote = self.remote.as_ref();
-        if remote.is_some_and(|remote| remote.report.is_some()) {
-            return None;
-        }
-        let candidates = glassraft_console::complete(self.run().frame(), line);
-        let common = common_prefix(&candidates)?;
-        (common.len() > line.len()).then(|| common.to_owned())
-    }
+/// The longest common start of all completions; `None` if it is not longer than the typed line.
+pub(crate) fn complete(frame: &Frame, line: &str) -> Option<String> {
+    let candidates = glassraft_console::complete(frame, line);
+    let common = common_prefix(&candidates)?;
+    (common.len() > line.len()).then(|| common.to_owned())
 }
 
 fn common_prefix(lines: &[String]) -> Option<&str> {

@@ -1,11 +1,20 @@
 //! The filtered events of a branch.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 use glassraft_run::{BranchId, EventFilter, FilteredEvents, Trace};
 use glassraft_world::EventId;
 
-use crate::session::view::EventListing;
+/// The size of the event list, and the shown event in it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EventListing {
+    pub total: usize,
+    /// The index of the last event at or before the shown moment.
+    pub shown_index: Option<usize>,
+    /// The types of the messages of the run.
+    pub types: Vec<Cow<'static, str>>,
+}
 
 /// The events of a branch that pass a filter.
 pub(crate) struct EventList {

@@ -1,20 +1,23 @@
-//! The event inspector: filtered events, their causes and effects, and the history of keys.
+//! The events of a run: filtered, as a sequence diagram, and with their causes and effects.
 
 use std::ops::Range;
+use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::etcd_api::Request;
 use glassraft_explanation::narration::{Sentence, describe};
+use glassraft_explanation::sequence::Chart;
 use glassraft_explanation::story::Story;
-use glassraft_run::{EventClass, EventFilter, KeyHistory, event_fields, text};
+use glassraft_run::{Asked, EventClass, EventFilter, asked_by_command, event_fields, text};
 use glassraft_world::promises::Verdict;
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, ProgramEvent, SystemKind};
 
-use crate::session::state::Session;
-use crate::session::view::{CauseChain, EventDetail, EventListing, EventRow};
+use crate::session::view::{CauseChain, EventDetail, EventRow};
 use crate::texts::Voice;
 use crate::words::{self, Phrase};
 
 use super::captions::narration::{self, narrate};
+use super::event_list::EventListing;
+use super::player::Player;
 
 /// The maximum number of effects that are listed for an event.
 const MAX_EFFECTS: usize = 24;
@@ -31,45 +34,51 @@ impl EventRow {
     }
 }
 
-impl Session {
-    /// Lists the events that pass a filter. [`Self::event_rows`] and [`Self::neighbour`] read this list until the next call.
-    pub fn filter_events(&self, filter: &EventFilter, has_heartbeats: bool) -> EventListing {
-        let visible = match self.guidance().script {
-            Some(_) => self.run().trace().count_until(self.visible_end()),
+/// The events of a run, as the lists and diagrams about its shown moment need them.
+pub struct Events<'a>(pub(crate) &'a Player);
+
+impl Events<'_> {
+    /// Lists the events that pass a filter. [`Self::rows`] and [`Self::neighbour`] read this list until the next call.
+    pub fn filter(&self, filter: &EventFilter, has_heartbeats: bool) -> EventListing {
+        let visible = match self.0.script() {
+            Some(_) => self.0.run().trace().count_until(self.0.visible_end()),
             None => u64::MAX,
         };
-        let shown = self.playback.frame().events;
-        self.caches
-            .list_events(&self.branches, filter, has_heartbeats, shown, visible)
+        let shown = self.0.playback.frame().events;
+        self.0
+            .caches
+            .list_events(&self.0.branches, filter, has_heartbeats, shown, visible)
     }
 
     /// A part of the event list.
-    pub fn event_rows(&self, range: Range<usize>) -> Vec<EventRow> {
-        let ids = self.caches.listed_events(range).into_iter();
-        ids.filter_map(|id| self.event_row(id)).collect()
+    pub fn rows(&self, range: Range<usize>) -> Vec<EventRow> {
+        let ids = self.0.caches.listed_events(range).into_iter();
+        ids.filter_map(|id| self.row(id)).collect()
     }
 
     /// The event `steps` after the shown one in the event list, or before it if negative.
     pub fn neighbour(&self, steps: isize) -> Option<EventId> {
-        let shown = self.playback.frame().events;
-        self.caches.listed_neighbour(shown, steps)
+        let shown = self.0.playback.frame().events;
+        self.0.caches.listed_neighbour(shown, steps)
     }
 
     /// A story that began earlier, as it stands at the shown moment.
     pub fn continued(&self, story: &Story) -> Option<Story> {
-        self.stories()
-            .continued(story, self.playback.frame().events)
+        self.0
+            .playback
+            .stories(&self.0.branches)
+            .continued(story, self.0.playback.frame().events)
     }
 
     /// An event as lists show it; `None` if it is not recorded.
-    pub fn event_row(&self, id: EventId) -> Option<EventRow> {
-        let event: &Event = self.run().trace().get(id)?;
+    pub fn row(&self, id: EventId) -> Option<EventRow> {
+        let event: &Event = self.0.run().trace().get(id)?;
         let is_violation =
             |verdict: &Verdict| matches!(verdict, Verdict::Violated { at, .. } if *at == id);
-        let mut verdicts = self.console.observer().verdicts();
+        let mut verdicts = self.0.console.observer().verdicts();
         let violated = verdicts.find(|(_, verdict)| is_violation(verdict));
         // The events caused by loading a table only report the loaded state, so they must not be told as if a node had won an election.
-        let loaded_at = self.run().frame().loaded_at();
+        let loaded_at = self.0.run().frame().loaded_at();
         let sentence = match event.kind {
             EventKind::Node { .. } if loaded_at.is_some() && event.cause() == loaded_at => {
                 Sentence::Routine(event.kind.clone())
@@ -84,28 +93,31 @@ impl Session {
             trace_text: text::event_text(&event.kind),
             sentence,
             own_type: self
-                .program_checks()
-                .and_then(|_| self.run().trace().message_type(id)),
+                .0
+                .console
+                .observer()
+                .programs()
+                .and_then(|_| self.0.run().trace().message_type(id)),
             violated: violated.map(|(property, _)| property),
         })
     }
 
     /// Everything about the last event of the moment after `events` events.
-    pub fn event_detail(&self, events: u64) -> Option<EventDetail> {
+    pub fn detail(&self, events: u64) -> Option<EventDetail> {
         let id = EventId(events.checked_sub(1)?);
-        let record = self.run().trace();
+        let record = self.0.run().trace();
         let (kind, fields) = event_fields(record.get(id)?);
         let (effects, has_more_effects) = record.effects(id, MAX_EFFECTS);
         let causes = self.causes(events);
         let narrated = causes.as_ref().and_then(|causes| causes.chain.first());
         Some(EventDetail {
-            row: narrated.cloned().or_else(|| self.event_row(id))?,
+            row: narrated.cloned().or_else(|| self.row(id))?,
             kind,
             fields,
             causes,
             effects: effects
                 .into_iter()
-                .filter_map(|effect| self.event_row(effect))
+                .filter_map(|effect| self.row(effect))
                 .collect(),
             has_more_effects,
         })
@@ -113,8 +125,12 @@ impl Session {
 
     /// Why the last event of the moment after `events` events happened.
     fn causes(&self, events: u64) -> Option<CauseChain> {
-        let causes = self.run().trace().causes(EventId(events.checked_sub(1)?))?;
-        let rows = causes.events.iter().filter_map(|id| self.event_row(*id));
+        let causes = self
+            .0
+            .run()
+            .trace()
+            .causes(EventId(events.checked_sub(1)?))?;
+        let rows = causes.events.iter().filter_map(|id| self.row(*id));
         let mut chain: Vec<EventRow> = rows.collect();
         let first = chain
             .iter()
@@ -122,7 +138,7 @@ impl Session {
             .next_back()
             .map_or(events, |row| row.id.0)
             .max(events.saturating_sub(narration::MAX_EVENTS));
-        narrate(self.run(), first, events, |id, sentence| {
+        narrate(self.0.run(), first, events, |id, sentence| {
             if let Some(row) = chain.iter_mut().find(|row| row.id == id) {
                 row.sentence = sentence;
             }
@@ -130,7 +146,7 @@ impl Session {
         // A commit rests on a majority, so its sentence gets all acknowledgements, and not only the one in the chain.
         for row in &mut chain {
             if let Sentence::Committed { by, .. } = &mut row.sentence {
-                *by = self.run().trace().acknowledgements(row.id);
+                *by = self.0.run().trace().acknowledgements(row.id);
             }
         }
         Some(CauseChain {
@@ -139,63 +155,52 @@ impl Session {
         })
     }
 
-    /// The versions of a key up to the shown moment, at the node with the newest catalog.
-    /// Running nodes have priority over crashed ones.
-    pub fn key_history(&self, key: &[u8]) -> Option<(NodeId, KeyHistory)> {
-        let frame = self.playback.frame();
-        // `max_by_key` returns the last maximum, so this is the first such node.
-        let nodes = frame.nodes.iter().rev();
-        let newest = nodes.max_by_key(|node| (node.role().is_some(), node.revision))?;
-        let history = self.run().key_history(newest.node, key, frame.events);
-        Some((newest.node, history))
-    }
-
-    /// The values that a key has had in a system without revisions, newest first, as far as the trace has them.
-    pub fn value_history(&self, key: &str) -> Option<(NodeId, Vec<FormerValue>)> {
-        let frame = self.playback.frame();
-        let trace = self.run().trace();
-        let newest = frame.newest_catalog()?.node;
-        let mut values: Vec<FormerValue> = Vec::new();
-        for (id, event) in trace
-            .since(EventId(trace.dropped()))
-            .take_while(|(id, _)| id.0 < frame.events)
+    /// The trace records no contents of messages, but it records their causes. This is the key and the operation of the client's
+    /// request that has directly caused a message. `None` if the node has kept the request for a while,
+    /// because it may then have sent several at once.
+    pub fn forwarded_request(&self, sent: EventId) -> Option<(Vec<u8>, Asked)> {
+        let trace = self.0.run().trace();
+        let mut cause = trace.get(trace.get(sent)?.cause()?)?;
+        // A program that has its command among its arguments reports that command right before it sends it.
+        if let EventKind::Program {
+            event: ProgramEvent::Started(_),
+            ..
+        } = cause.kind
         {
-            let contents = match &event.kind {
-                EventKind::Node {
-                    node,
-                    event: NodeEvent::Updated(contents),
-                } if *node == newest => contents,
-                // A restarted node builds its catalog again.
-                EventKind::Node {
-                    node,
-                    event: NodeEvent::Started { .. },
-                } if *node == newest => {
-                    values.clear();
-                    continue;
-                }
-                _ => continue,
-            };
-            if let Some(index) = contents.key_store().map(|store| store.written_at(key))
-                && index != values.last().and_then(|last| last.index)
-            {
-                values.push(FormerValue {
-                    value: contents.value(key),
-                    index,
-                    event: id,
-                    at: event.at,
-                });
-            }
+            cause = trace.get(EventId(sent.0 - 1))?;
         }
-        values.reverse();
-        Some((newest, values))
+        match &cause.kind {
+            EventKind::Requested { request, .. } => match &**request {
+                Request::Put(put) if !put.ignore_value => {
+                    Some((put.key.to_vec(), Asked::Write(put.value.clone())))
+                }
+                Request::DeleteRange(delete) if delete.range_end.is_empty() => {
+                    Some((delete.key.to_vec(), Asked::Delete))
+                }
+                _ => None,
+            },
+            EventKind::Program {
+                event: ProgramEvent::Typed(words),
+                ..
+            } => {
+                let (key, asked) = asked_by_command(self.0.run().setup().system_kind(), words)?;
+                Some((key.to_vec(), asked))
+            }
+            _ => None,
+        }
     }
-}
 
-/// A value that a key has had, or its deletion.
-pub struct FormerValue {
-    pub value: Option<String>,
-    /// The index of the entry that has written the value.
-    pub index: Option<u64>,
-    pub event: EventId,
-    pub at: Micros,
+    /// The chart of the active branch. Drop it before the run goes on, or else the next call has to copy it.
+    pub fn chart(&self, shows_all: bool) -> Rc<Chart> {
+        self.0.caches.chart(&self.0.branches, shows_all)
+    }
+
+    /// The number of events after which a node has done all that it does at once in response to this one.
+    pub fn end_of_step(&self, event: u64) -> u64 {
+        let trace = self.0.run().trace();
+        let trigger = trace.trigger(EventId(event));
+        let later = trace.since(EventId(event + 1));
+        let same_step = later.take_while(|(id, _)| trace.trigger(*id) == trigger);
+        event + 1 + same_step.count() as u64
+    }
 }

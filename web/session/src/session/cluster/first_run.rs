@@ -2,11 +2,11 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::Console;
-use glassraft_share::RunStart;
 use glassraft_world::{Setup, SetupError};
 
-use crate::session::state::Session;
 use crate::words;
+
+use super::player::Player;
 
 /// How long a first command may take, in µs of virtual time.
 const LIMIT_US: Micros = 30_000_000;
@@ -15,58 +15,48 @@ const LIMIT_US: Micros = 30_000_000;
 /// textbook. Among other seeds, one in three has a rival candidate or an ignored request.
 pub(crate) const TEXTBOOK_SEEDS: [u64; 7] = [3, 13, 33, 37, 38, 39, 57];
 
-impl Session {
-    /// The run of a visitor's first screen. It has three books, so that a catalog looks like one.
-    pub(crate) fn first_screen(seed: u64) -> Self {
-        let start = RunStart {
-            seed,
-            ..RunStart::default()
+/// The run of a visitor's first screen. It has three books, so that a catalog looks like one.
+pub(crate) fn first_screen(seed: u64) -> Player {
+    let books = [
+        ("/shelf/2", "heidi"),
+        ("/shelf/3", "momo"),
+        ("/shelf/4", "dune"),
+    ];
+    with_books(seed, Setup::default(), &books).expect("the default setup is valid")
+}
+
+/// A new run with a single book, which leaves the logs short for what the user does next.
+pub(crate) fn fresh(setup: Setup, seed: u64) -> Result<Player, SetupError> {
+    let key = words::systems::first_key(setup.system_kind());
+    with_books(seed, setup, &[(key, "dune")])
+}
+
+/// A run that has come to rest after writing these keys and values.
+fn with_books(seed: u64, setup: Setup, books: &[(&str, &str)]) -> Result<Player, SetupError> {
+    let mut player = Player::new(setup, seed)?;
+    let system = player.setup().system_kind();
+    // The user's own console stays empty.
+    let mut console = Console::new();
+    let run = player.branches.run_mut();
+    let mut lines = vec!["until leader".to_owned()];
+    for (key, title) in books {
+        lines.push(words::systems::write_line(system, key, title, true));
+    }
+    lines.extend(["until quiet", "sleep 1"].map(str::to_owned));
+    for line in &lines {
+        let leader = run.frame().leader().map(|node| node.node);
+        let Some(node) = leader.or(NodeId::new(1)) else {
+            continue;
         };
-        let books = [
-            ("/shelf/2", "heidi"),
-            ("/shelf/3", "momo"),
-            ("/shelf/4", "dune"),
-        ];
-        Self::with_books(start, Setup::default(), &books).expect("the default setup is valid")
+        console.submit(run, node, line);
+        let until = run.now() + LIMIT_US;
+        console.advance_until_idle(run, until, || false);
     }
-
-    /// A new run with a single book, which leaves the logs short for what the user does next.
-    pub(crate) fn fresh(start: RunStart, setup: Setup) -> Result<Self, SetupError> {
-        let key = words::systems::first_key(setup.system_kind());
-        Self::with_books(start, setup, &[(key, "dune")])
-    }
-
-    /// A run that has come to rest after writing these keys and values.
-    fn with_books(
-        start: RunStart,
-        setup: Setup,
-        books: &[(&str, &str)],
-    ) -> Result<Self, SetupError> {
-        let mut session = Self::new(start, setup)?;
-        let system = session.setup().system_kind();
-        // The user's own console stays empty.
-        let mut console = Console::new();
-        let run = session.branches.run_mut();
-        let mut lines = vec!["until leader".to_owned()];
-        for (key, title) in books {
-            lines.push(words::systems::write_line(system, key, title, true));
-        }
-        lines.extend(["until quiet", "sleep 1"].map(str::to_owned));
-        for line in &lines {
-            let leader = run.frame().leader().map(|node| node.node);
-            let Some(node) = leader.or(NodeId::new(1)) else {
-                continue;
-            };
-            console.submit(run, node, line);
-            let until = run.now() + LIMIT_US;
-            console.advance_until_idle(run, until, || false);
-        }
-        let prepared = session.recording().actions.len();
-        session.origin.hand_over_after(prepared);
-        session.show_newest();
-        session.run_checks();
-        Ok(session)
-    }
+    let prepared = player.recording().actions.len();
+    player.origin.hand_over_after(prepared);
+    player.show_newest();
+    player.run_checks();
+    Ok(player)
 }
 
 #[cfg(all(test, not(target_family = "wasm")))]
@@ -105,7 +95,7 @@ mod tests {
 
     /// The first time at which a click would not give the textbook case. It tries every point between two heartbeats, for a minute.
     fn first_exception(seed: u64) -> Option<Micros> {
-        let mut run = Session::first_screen(seed).run().fork().unwrap();
+        let mut run = first_screen(seed).run().fork().unwrap();
         (0..600).find_map(|_| {
             run.advance(run.now() + 100_500);
             (!is_textbook_failover(&run)).then(|| run.now())

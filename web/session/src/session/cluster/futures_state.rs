@@ -11,6 +11,7 @@ use glassraft_world::Action;
 use crate::browser;
 use crate::model::{CommandError, Forecast};
 
+use super::player::Player;
 use super::time::playback::{repeat, replay_target};
 
 /// The least time that is spent on futures in an animation frame, in ms. Only their count moves meanwhile.
@@ -27,6 +28,8 @@ struct Sampling {
     question: FuturesQuestion,
     /// The moment at which the user asked about the futures.
     moment: Moment,
+    /// How often the branches had been replaced by then.
+    rewrites: u64,
     /// With [`pass_time`], this takes a replay to exactly the state that the futures start from.
     target: ReplayTarget,
     /// The replay to a moment of the past, until it has arrived.
@@ -73,13 +76,16 @@ impl FuturesState {
     pub(crate) fn ask(
         question: FuturesQuestion,
         points: Vec<NoReturn>,
-        run: &Run,
-        moment: Moment,
-        is_newest: bool,
+        player: &Player,
     ) -> Result<Self, CommandError> {
+        let run = player.run();
+        let moment = shown_moment(player);
+        let is_newest = (moment.1.events, moment.1.at) == (player.event_count(), player.end())
+            && !player.follows();
         let mut sampling = Sampling {
             question,
             moment,
+            rewrites: player.rewrites(),
             target: replay_target(moment.1.events),
             replay: None,
             points,
@@ -100,13 +106,25 @@ impl FuturesState {
         Ok(Self(Some(sampling)))
     }
 
-    /// Counts for a slice of time. Returns whether there is more to do.
+    /// Whether futures have yet to be counted.
+    pub(crate) fn is_counting(&self) -> bool {
+        self.0.as_ref().is_some_and(|it| {
+            it.replay.is_some() || it.futures.is_some() && !it.sample.is_complete()
+        })
+    }
+
+    /// Drops futures that have yet to be counted.
+    pub(crate) fn cancel(&mut self) {
+        self.0.take_if(|it| !it.sample.is_complete());
+    }
+
+    /// Counts for a slice of time.
     pub(crate) fn advance(
         &mut self,
         mut over_budget: impl FnMut() -> bool,
-    ) -> Result<bool, CommandError> {
+    ) -> Result<(), CommandError> {
         let Some(sampling) = &mut self.0 else {
-            return Ok(false);
+            return Ok(());
         };
         let deadline_ms = browser::now_ms() + SLICE_MS;
         let mut should_pause = || browser::now_ms() >= deadline_ms && over_budget();
@@ -123,8 +141,7 @@ impl FuturesState {
         if let Some(futures) = &sampling.futures {
             sampling.sample.advance(futures, should_pause);
         }
-        Ok(sampling.replay.is_some()
-            || sampling.futures.is_some() && !sampling.sample.is_complete())
+        Ok(())
     }
 
     /// The moment at which the user has asked about the futures.
@@ -138,8 +155,11 @@ impl FuturesState {
     }
 
     /// The count, if it is about the shown moment.
-    pub(crate) fn forecast(&self, shown: Moment) -> Option<Forecast> {
-        let sampling = self.0.as_ref().filter(|it| it.moment == shown)?;
+    pub(crate) fn forecast(&self, player: &Player) -> Option<Forecast> {
+        let sampling = self
+            .0
+            .as_ref()
+            .filter(|it| it.moment == shown_moment(player))?;
         let futures = sampling.sample.measures();
         Some(Forecast {
             question: sampling.question.clone(),
@@ -149,13 +169,16 @@ impl FuturesState {
         })
     }
 
-    /// Forgets the futures once the user has cancelled them, or has left both their moment and their examples.
-    pub(crate) fn drop_if_stale(&mut self, branches: &Branches, shown: Moment, is_running: bool) {
-        let is_on_example = self.has_example_on(shown.0);
+    /// Forgets the futures once they cannot be counted, or the user has left both their moment and their examples.
+    pub(crate) fn drop_if_stale(&mut self, player: &Player) {
+        let is_on_example = self.has_example_on(player.branch());
+        let is_counting = self.is_counting();
         self.0.take_if(|it| {
-            let is_near =
-                it.moment == shown || is_on_example && branches.get(it.moment.0).is_some();
-            !(is_near && (is_running || it.sample.is_complete()))
+            let is_near = it.moment == shown_moment(player)
+                || is_on_example && player.branches.get(it.moment.0).is_some();
+            !(is_near
+                && it.rewrites == player.rewrites()
+                && (is_counting || it.sample.is_complete()))
         });
     }
 
@@ -198,4 +221,8 @@ impl Sampling {
             .map(|it| Safety::of(it, run, &self.points));
         self.futures = Futures::new(run, self.question.clone());
     }
+}
+
+fn shown_moment(player: &Player) -> Moment {
+    (player.branch(), player.playback.shown())
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::stop::Stop;
-use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_run::{BranchId, SavedBranches};
 use glassraft_share::Position;
 
@@ -28,7 +28,17 @@ pub(crate) struct Script {
     pub(crate) arrangement: Arrangement,
 }
 
-/// A state of the session.
+impl Script {
+    /// The question that the script answers; `None` for a change of members.
+    pub(super) fn question(&self) -> Option<WhatIf> {
+        match self.arrangement {
+            Arrangement::Question(asked) => Some(asked),
+            _ => None,
+        }
+    }
+}
+
+/// A state of the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoint {
     pub(crate) branches: SavedBranches,
@@ -84,19 +94,4 @@ impl States {
 pub struct Ending {
     pub(crate) action: Rc<Stop>,
     pub(crate) outcome: Option<Rc<Outcome>>,
-}
-
-#[derive(Default)]
-pub(crate) struct UndoStack {
-    /// What the last *Undo* has taken back.
-    pub(crate) undone: Option<Ending>,
-    /// The ending that *Undo* has taken back, with its state, once another action has taken its place. The action after that drops it.
-    pub(crate) other: Option<(Ending, Checkpoint)>,
-    pub(crate) earlier: States,
-    pub(crate) later: States,
-    pub(crate) begun: Option<Begun>,
-    /// The script of the latest question.
-    pub(crate) script: Option<Script>,
-    /// How often branches have lost or regained actions while keeping their ids.
-    pub(crate) rewrites: u64,
 }

@@ -5,15 +5,19 @@ use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf};
 use glassraft_lessons::scene::{SceneSource, built_in_scenes};
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use glassraft_run::{MAX_BRANCHES, Run, SavedBranches};
-use glassraft_share::{Position, RunStart};
+use glassraft_share::Position;
 use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{CommandError, Notice, Speed, Undoable};
-use crate::session::shared::work::LessonOpening;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::state::Session;
 use crate::session::store::Store;
 
-use super::undo_stack::UndoStack;
+use super::first_run;
+use super::player::Player;
+use super::undo::Undo;
+use super::what_happens_if::{offered_questions, running_question};
 
 type Command = fn(&mut Session) -> Result<(), CommandError>;
 
@@ -22,12 +26,13 @@ fn n(number: u8) -> NodeId {
 }
 
 fn fresh(system: SystemKind) -> Session {
-    let start = RunStart {
-        system,
+    let setup = Setup {
         nodes: 5,
-        seed: 7,
+        ..Setup::of_system(system)
     };
-    Session::fresh(start, Setup::of_system(system)).expect("the setup is valid")
+    first_run::fresh(setup, 7)
+        .expect("the setup is valid")
+        .into()
 }
 
 /// Executes a command, and does what the store does afterwards.
@@ -36,14 +41,19 @@ fn send(session: &mut Session, command: Command) {
         .and_then(|()| session.finish_opening())
         .expect("it is possible");
     session.start_newcomer();
-    session.judge_task();
-    session.finish_undo_step();
+    session.coursework.judge_task(&mut session.player);
+    session.undo.finish_step(&session.player);
 }
 
 fn state(session: &Session) -> (SavedBranches, Position) {
-    (session.branches.save(), session.playback.shown())
+    (
+        session.player.branches.save(),
+        session.player.playback.shown(),
+    )
 }
 
+const UNDO: Command = |session| session.undo.undo(&mut session.player);
+const REDO: Command = |session| session.undo.redo(&mut session.player);
 const CRASH: Command = |session| session.toggle_node(n(2));
 const PLAY: Command = |session| session.advance(16.0, Some(Speed::Max), f64::INFINITY);
 const SPLIT: Command = |session| session.arrange(Arrangement::Question(WhatIf::BothSides));
@@ -68,21 +78,21 @@ fn each_command_is_one_step_back_and_forth() {
     let mut states = vec![state(&session)];
     for (kind, command) in commands {
         send(&mut session, command);
-        assert_eq!(session.undoable(), Some(kind));
+        assert_eq!(session.undo.undoable(&session.player), Some(kind));
         if kind == Undoable::Members {
-            session.show_newest();
+            session.player.show_newest();
         }
         states.push(state(&session));
     }
     send(&mut session, |it| it.submit(n(1), "show".into()));
-    assert_eq!(session.branches.list().count(), 1);
+    assert_eq!(session.player.branches.list().count(), 1);
     for earlier in states.iter().rev().skip(1) {
-        send(&mut session, Session::undo);
+        send(&mut session, UNDO);
         assert_eq!(state(&session), *earlier);
     }
-    assert_eq!(session.undoable(), None);
+    assert_eq!(session.undo.undoable(&session.player), None);
     for later in &states[1..] {
-        send(&mut session, Session::redo);
+        send(&mut session, REDO);
         assert_eq!(state(&session), *later);
     }
 }
@@ -90,17 +100,20 @@ fn each_command_is_one_step_back_and_forth() {
 #[test]
 fn undoing_removes_the_branch_of_an_action_and_playing_does_not_repeat_it() {
     let mut session = fresh(SystemKind::Raft);
-    send(&mut session, |it| it.seek(500_000));
+    send(&mut session, |it| it.player.seek(500_000));
     for _ in 0..=MAX_BRANCHES {
         send(&mut session, CRASH);
         assert_eq!(
-            (session.branches.list().count(), session.redoable()),
+            (
+                session.player.branches.list().count(),
+                session.undo.redoable(&session.player)
+            ),
             (2, None)
         );
-        send(&mut session, Session::undo);
+        send(&mut session, UNDO);
     }
     send(&mut session, PLAY);
-    assert!(session.playback.frame().nodes[1].role().is_some());
+    assert!(session.player.playback.frame().nodes[1].role().is_some());
 }
 
 #[test]
@@ -108,10 +121,13 @@ fn an_action_replaces_the_rest_of_a_question_until_it_is_undone() {
     let mut session = fresh(SystemKind::Etcd);
     send(&mut session, SPLIT);
     send(&mut session, CRASH);
-    assert_eq!(session.running_question(), None);
-    assert_eq!(session.notice, Some(Notice::QuestionReplaced));
-    send(&mut session, Session::undo);
-    assert_eq!(session.running_question(), Some(WhatIf::BothSides));
+    assert_eq!(running_question(&session.player, &session.undo), None);
+    assert_eq!(session.player.notice, Some(Notice::QuestionReplaced));
+    send(&mut session, UNDO);
+    assert_eq!(
+        running_question(&session.player, &session.undo),
+        Some(WhatIf::BothSides)
+    );
 }
 
 #[test]
@@ -133,16 +149,23 @@ fn the_commands_of_one_pause_are_undone_one_by_one_in_a_link() {
         steps.push((kind, state(&first)));
         send(&mut first, command);
     }
-    let opened = Session::open(first.recording().clone(), Some(first.playback.shown()));
-    let mut session = opened.expect("it was recorded");
-    session.origin.hand_over_after(first.origin.prepared());
+    let opened = Player::open(
+        first.recording().clone(),
+        Some(first.player.playback.shown()),
+        false,
+    );
+    let mut session = Session::from(opened.expect("it was recorded"));
+    session
+        .player
+        .origin
+        .hand_over_after(first.player.origin.prepared());
     send(&mut session, |_| Ok(()));
     for (kind, before) in steps.into_iter().rev() {
-        assert_eq!(session.undoable(), Some(kind));
-        send(&mut session, Session::undo);
+        assert_eq!(session.undo.undoable(&session.player), Some(kind));
+        send(&mut session, UNDO);
         assert_eq!(state(&session), before, "{kind:?}");
     }
-    assert_eq!(session.undoable(), None);
+    assert_eq!(session.undo.undoable(&session.player), None);
 }
 
 #[test]
@@ -151,7 +174,10 @@ fn adding_a_node_is_a_member_change_in_the_papers_raft_too() {
     send(&mut session, |it| {
         it.arrange(Arrangement::Question(WhatIf::AddNode))
     });
-    assert_eq!(session.undoable(), Some(Undoable::Members));
+    assert_eq!(
+        session.undo.undoable(&session.player),
+        Some(Undoable::Members)
+    );
 }
 
 #[test]
@@ -159,9 +185,9 @@ fn after_a_reload_a_new_node_is_undone_together_with_its_membership() {
     let mut session = fresh(SystemKind::Etcd);
     let before = session.recording().clone();
     send(&mut session, ADD);
-    session.show_newest();
-    session.undo = UndoStack::default();
-    send(&mut session, Session::undo);
+    session.player.show_newest();
+    session.undo = Undo::default();
+    send(&mut session, UNDO);
     assert_eq!(*session.recording(), before);
 }
 
@@ -174,15 +200,18 @@ fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
         .find(|it| it.name == "a-new-leader")
         .expect("it exists");
     for opened in [
-        Session::open_lesson(SceneSource::BuiltIn(scene), LessonOpening::Pause(1, None)),
-        Session::open_task(TaskSource::BuiltIn(task).into()),
+        Coursework::open_lesson(SceneSource::BuiltIn(scene), LessonOpening::Pause(1, None)),
+        Coursework::open_task(TaskSource::BuiltIn(task).into()),
     ] {
-        let mut session = opened.expect("it is valid");
+        let mut session = Session::from(opened.expect("it is valid"));
         send(&mut session, |_| Ok(()));
         let before = state(&session);
         send(&mut session, CRASH);
-        send(&mut session, Session::undo);
-        assert_eq!((state(&session), session.undoable()), (before, None));
+        send(&mut session, UNDO);
+        assert_eq!(
+            (state(&session), session.undo.undoable(&session.player)),
+            (before, None)
+        );
         assert!(
             session
                 .coursework
@@ -201,7 +230,7 @@ fn a_refused_change_leaves_no_trace_and_an_interrupted_one_still_starts_its_node
     assert!(ADD(&mut session).is_err());
     send(&mut session, |_| Ok(()));
     assert_eq!(state(&session), before);
-    for command in [Session::undo, ADD, CRASH, PLAY, PLAY] {
+    for command in [UNDO, ADD, CRASH, PLAY, PLAY] {
         send(&mut session, command);
     }
     assert!(session.run().frame().nodes[5].applied > 0);
@@ -211,7 +240,7 @@ fn a_refused_change_leaves_no_trace_and_an_interrupted_one_still_starts_its_node
 fn each_question_shows_a_moment_with_a_caption() {
     for system in [SystemKind::Etcd, SystemKind::Raft] {
         let session = fresh(system);
-        for question in session.questions() {
+        for question in offered_questions(&session.player) {
             let mut run = Run::replay(session.recording()).expect("it was recorded");
             run.advance(session.end());
             let store = Store::still(run);

@@ -5,24 +5,22 @@ use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::{CommandError, Screen};
-use crate::session::state::Session;
 use crate::session::view::View;
 use crate::texts;
 
+use super::player::Player;
 use super::why_state::{AskedMoment, MomentId, WhyCommand};
 
 /// How long a forecast is searched for in one frame, in ms.
 const FORECAST_BUDGET_MS: f64 = 10.0;
 
-impl Session {
-    /// The shown moment, for computing its reasons.
-    pub fn moment(&self) -> Moment<'_> {
-        Moment {
-            frame: self.playback.frame(),
-            trace: self.run().trace(),
-            setup: self.setup(),
-            now: self.playback.now(),
-        }
+/// The shown moment, for computing its reasons.
+pub(crate) fn moment(player: &Player) -> Moment<'_> {
+    Moment {
+        frame: player.playback.frame(),
+        trace: player.run().trace(),
+        setup: player.setup(),
+        now: player.playback.now(),
     }
 }
 
@@ -39,8 +37,10 @@ impl View {
     /// Whether the user may ask why in the picture.
     pub fn may_ask_why(&self) -> bool {
         let run = &self.throttled;
-        let shows_run = matches!(self.screen, Screen::Run | Screen::Trial(_))
-            && !self.shows_slide()
+        let shows_run = matches!(
+            self.screen,
+            Screen::OwnRun | Screen::Lesson | Screen::Example(_) | Screen::Trial(_)
+        ) && !self.shows_slide()
             && !self.asks_without_picture()
             && self.lesson_chart().is_none();
         // Nothing is known about the insides of a real cluster or of a student's program.
@@ -57,20 +57,20 @@ impl View {
     pub(crate) fn ask_why(
         &mut self,
         command: WhyCommand,
-        session: &Session,
+        player: &Player,
     ) -> Result<(), CommandError> {
         if !matches!(command, WhyCommand::Close | WhyCommand::CloseList) {
             // Work in the background, such as a replay, is about to show another moment.
-            if !self.may_ask_why() || session.is_busy() {
+            if !self.may_ask_why() || player.is_busy() {
                 return Ok(());
             }
             self.lecture.close_prompt();
         }
         let asked = AskedMoment {
-            id: self.moment_id(session),
-            moment: session.moment(),
-            run: (!session.follows()).then(|| session.run()),
-            is_newest: session.playback.is_live(),
+            id: self.moment_id(player),
+            moment: moment(player),
+            run: (!player.follows()).then(|| player.run()),
+            is_newest: player.playback.is_live(),
         };
         self.why
             .execute(command, asked, &mut self.playing)
@@ -87,18 +87,18 @@ impl View {
     }
 
     /// Closes an answer that may no longer be true, or that may no longer be shown.
-    pub(crate) fn close_outdated_answer(&mut self, session: &Session) {
-        let has_moved = self.why.is_outdated_at(self.moment_id(session));
+    pub(crate) fn close_outdated_answer(&mut self, player: &Player) {
+        let has_moved = self.why.is_outdated_at(self.moment_id(player));
         if self.playing || has_moved || !self.may_ask_why() {
             self.why.close();
         }
     }
 
-    fn moment_id(&self, session: &Session) -> MomentId {
+    fn moment_id(&self, player: &Player) -> MomentId {
         MomentId {
             run: self.runs,
-            branch: session.branch(),
-            position: session.playback.shown(),
+            branch: player.branch(),
+            position: player.playback.shown(),
         }
     }
 }

@@ -6,6 +6,7 @@ use glassraft_share::RunStart;
 
 use crate::session::state::Session;
 
+use super::first_run::fresh;
 use super::why_state::{AskedMoment, MomentId, WhyCommand, WhyState};
 
 const ASK: WhyCommand = WhyCommand::Ask(Question::Leader);
@@ -16,7 +17,7 @@ fn without_majority() -> Session {
         nodes: 5,
         ..RunStart::default()
     };
-    let mut session = Session::fresh(start, start.setup().unwrap()).unwrap();
+    let mut session = Session::from(fresh(start.setup().unwrap(), start.seed).unwrap());
     let leader = session.run().frame().leader().unwrap().node;
     let followers = NodeId::first(5).filter(|node| *node != leader);
     for node in followers.take(2).chain([leader]) {
@@ -29,8 +30,8 @@ fn shown(session: &Session) -> AskedMoment<'_> {
     AskedMoment {
         id: MomentId {
             run: 0,
-            branch: session.branch(),
-            position: session.playback.shown(),
+            branch: session.player.branch(),
+            position: session.player.playback.shown(),
         },
         moment: session.moment(),
         run: Some(session.run()),

@@ -72,6 +72,8 @@ pub enum TableCommand {
 pub enum ChangeCommand {
     ShowAll,
     Show(Mistake),
+    /// Hide the verdict, or reveal it.
+    Cover(bool),
     /// Open the lesson that plays the storyboard on real nodes.
     Play(RuleChange),
     /// Open the lesson that puts the verdict to a vote.

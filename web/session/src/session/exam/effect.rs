@@ -7,7 +7,7 @@ use glassraft_run::{Frame, Run};
 use glassraft_world::SystemKind;
 
 use crate::model::{Advance, Mistake, Notice, PageView, Progress, Prompt, Screen};
-use crate::session::shared::work::LessonOpening;
+use crate::session::learn::lesson_preparation::LessonOpening;
 
 /// What a command can depend on, apart from the state of the tools.
 pub(crate) struct ExamContext<'a> {
@@ -30,9 +30,9 @@ pub(crate) enum ExamEffect {
     OpenLesson(String, Screen, LessonOpening),
     /// Open the task with this Markdown.
     OpenTask(String),
-    /// Let phones join, if the app is served for a class that is not open yet.
+    /// Let the class vote, if the app is served for one.
     OpenClass,
-    /// Show the newest moment of this run in this view, and keep the present run.
+    /// Show the newest moment of this run in this view, as an example that leads back to the tool.
     StartPaused(Box<Run>, Picture),
     /// Let the nodes make the mistake from now on, or no longer.
     Switch(Mistake, bool),

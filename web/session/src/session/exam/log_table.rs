@@ -22,8 +22,8 @@ use super::effect::{ExamContext, ExamEffect};
 /// The key in local storage for the text that was typed last.
 const TEXT_KEY: &str = "glassraft.table";
 
-/// The parameter of an address whose table opens with covered answers.
-const COVERED: &str = "&answers=covered";
+/// The parameter of an address whose table or changed rule opens with covered answers.
+pub(crate) const COVERED: &str = "&answers=covered";
 
 /// How long the run of a question on timing has lasted if no election ends in it. By then, its setup is no longer news.
 const UNEVENTFUL_US: Micros = 2_000_000;

@@ -16,5 +16,5 @@ mod tests;
 pub(crate) use command::ExamCommand;
 pub use command::{ChangeCommand, ExploreCommand, PracticeCommand, TableCommand};
 pub(super) use effect::{ExamContext, ExamEffect, screen_behind};
-pub(super) use log_table::timing_fragment;
+pub(super) use log_table::{COVERED, timing_fragment};
 pub(crate) use state::ExamState;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_practice::{Kind, LessonForm, QuestionId};
 
 use crate::model::{Advance, Exercise, Notice, PageView, PracticeLink, Screen};
-use crate::session::shared::work::LessonOpening;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::texts::told;
 
 use super::command::PracticeCommand;

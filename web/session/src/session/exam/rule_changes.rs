@@ -9,9 +9,17 @@ use super::command::ChangeCommand;
 use super::effect::ExamEffect;
 use super::log_table::TableEditor;
 
-pub(super) fn execute(command: ChangeCommand, editor: &mut TableEditor) -> Vec<ExamEffect> {
+pub(super) fn execute(
+    command: ChangeCommand,
+    editor: &mut TableEditor,
+    covers_verdict: &mut bool,
+) -> Vec<ExamEffect> {
     match command {
         ChangeCommand::Show(mistake) => vec![ExamEffect::Show(Screen::Change(mistake))],
+        ChangeCommand::Cover(is_covered) => {
+            *covers_verdict = is_covered;
+            Vec::new()
+        }
         ChangeCommand::ShowAll => vec![ExamEffect::Show(Screen::Changes)],
         ChangeCommand::Play(change) => {
             Vec::from_iter(harm_lesson(change).map(|lesson| play(lesson, change)))

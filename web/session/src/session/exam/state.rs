@@ -2,17 +2,19 @@
 
 use std::rc::Rc;
 
-use crate::model::{CommandError, Screen, Searched, TableDraft};
+use crate::model::{CommandError, Mistake, Screen, Searched, TableDraft};
 
 use super::command::{ExamCommand, ExploreCommand};
 use super::effect::{ExamContext, ExamEffect};
-use super::log_table::TableEditor;
+use super::log_table::{COVERED, TableEditor};
 use super::{practice, rule_changes};
 
 #[derive(Clone, Default)]
 pub struct ExamState {
     editor: TableEditor,
     searched: Option<Rc<Searched>>,
+    /// Whether the page about a changed rule hides its verdict.
+    covers_verdict: bool,
 }
 
 impl ExamState {
@@ -26,6 +28,20 @@ impl ExamState {
         self.searched.as_ref()
     }
 
+    /// Whether the page about a changed rule hides its verdict, so that a class can be asked for it.
+    pub fn covers_verdict(&self) -> bool {
+        self.covers_verdict
+    }
+
+    pub(crate) fn cover_verdict(&mut self, is_covered: bool) {
+        self.covers_verdict = is_covered;
+    }
+
+    /// The address of the page about a changed rule.
+    pub(crate) fn change_fragment(&self, mistake: Mistake) -> String {
+        mistake.to_fragment() + if self.covers_verdict { COVERED } else { "" }
+    }
+
     pub(crate) fn execute(
         &mut self,
         command: ExamCommand,
@@ -34,7 +50,9 @@ impl ExamState {
         Ok(match command {
             ExamCommand::Practice(asked) => practice::execute(asked, context),
             ExamCommand::Table(table) => self.editor.execute(table, context)?,
-            ExamCommand::Change(change) => rule_changes::execute(change, &mut self.editor),
+            ExamCommand::Change(change) => {
+                rule_changes::execute(change, &mut self.editor, &mut self.covers_verdict)
+            }
             ExamCommand::Explore(explore) => Vec::from_iter(self.explore(explore, context.screen)),
         })
     }

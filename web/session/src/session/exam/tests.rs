@@ -55,7 +55,9 @@ fn the_address_of_a_vote_opens_its_table_with_covered_answers() {
     ));
     let link = format!("#{}", exam.table_fragment(&Screen::TableVote).unwrap());
     let mut other = ExamState::default();
-    let opened = on(&Screen::Run, |it| other.open_address(&link, &link[1..], it));
+    let opened = on(&Screen::OwnRun, |it| {
+        other.open_address(&link, &link[1..], it)
+    });
     assert!(matches!(opened.as_deref(), Some([Show(Screen::Table)])));
     assert_eq!(other.table().unwrap().covered, TableTopic::ALL);
 }
@@ -114,7 +116,7 @@ fn the_lesson_about_a_question_leads_back_to_it() {
     let [OpenLesson(_, lesson, _)] = &played[..] else {
         panic!("only a lesson opens");
     };
-    assert!(lesson.is_lesson());
+    assert!(lesson.is_generated());
     assert_eq!(screen_behind(lesson).as_ref(), Some(question));
 }
 
@@ -124,7 +126,7 @@ fn a_finding_plays_only_from_the_page_of_its_search() {
         let command = Explore(ExploreCommand::Play(String::new()));
         send(&mut ExamState::default(), &screen, command)
     };
-    assert!(play(Screen::Run).is_empty());
+    assert!(play(Screen::OwnRun).is_empty());
     let effects = play(Screen::Explore(Rc::default()));
     assert!(matches!(
         effects[..],

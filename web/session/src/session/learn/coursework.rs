@@ -4,17 +4,18 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{Pause, Picture};
+use glassraft_lessons::scene::{Pause, Picture, SceneSource};
 use glassraft_lessons::task::{Judge, PreparedTask, TaskSource, deeds_of};
-use glassraft_run::{BranchId, Branches};
+use glassraft_run::{Branches, RunPosition};
 use glassraft_share::Position;
 
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
-use crate::session::cluster::guidance::Guidance;
+use crate::session::cluster::player::{Guidance, LessonGuidance, Player};
 use crate::session::cluster::time::pace::Pace;
 use crate::{texts, words};
 
-use super::lesson_progress::LessonProgress;
+use super::lesson_preparation::LessonPreparation;
+use super::lesson_progress::{Answers, LessonProgress};
 use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
 
 /// How long a student waits for the effects of an action, in µs. A failover of Redis takes a minute.
@@ -24,6 +25,8 @@ const WAITED_FOR_US: Micros = 120_000_000;
 /// achievement goes unrecorded. A method about a lesson or a task does nothing if none is open.
 pub(crate) struct Coursework {
     lesson: Option<LessonProgress>,
+    /// The lesson while it is played for the first time, which may take some animation frames.
+    pub(super) preparation: Option<Box<LessonPreparation>>,
     task: Option<TaskProgress>,
     /// The tag of the language of the lesson and the task.
     language: &'static str,
@@ -45,6 +48,7 @@ impl Coursework {
     pub(crate) fn new() -> Self {
         Self {
             lesson: None,
+            preparation: None,
             task: None,
             language: texts::language(),
             advances: Vec::new(),
@@ -76,25 +80,22 @@ impl Coursework {
         Some((scene.focus.as_ref()?[scene.current].seen_by?, scene.current))
     }
 
-    /// The branch of the lesson's own run.
-    pub(crate) fn lesson_branch(&self) -> Option<BranchId> {
-        self.lesson().map(|scene| scene.branch)
-    }
-
-    /// What the lesson or the task means for the cluster, while this branch is shown at the time `now`.
-    pub(crate) fn guidance(&self, shown: BranchId, now: Micros) -> Guidance {
-        let scripted = self.lesson().filter(|scene| scene.branch == shown);
+    /// Tells the player what the lesson or the task means for it. Every change to either ends with this.
+    fn guide(&self, player: &mut Player) {
         let judge = self.task().map(|task| &task.judge);
         let last_deed = judge
-            .filter(|judge| judge.solved().is_none())
-            .and_then(|judge| judge.deeds().last());
-        Guidance {
-            lesson_branch: self.lesson_branch(),
-            lesson_pause: self.lesson().map(|scene| scene.current),
-            script: scripted.map(LessonProgress::script),
-            task_start: self.task().map(|task| task.prepared.start.events),
-            is_waiting: last_deed.is_some_and(|deed| now < deed.moment.at + WAITED_FOR_US),
-        }
+            .filter(|it| it.solved().is_none())
+            .and_then(|it| it.deeds().last());
+        let start = self.task().map(|task| task.prepared.start);
+        player.guidance = Guidance {
+            lesson: self.lesson().map(|scene| LessonGuidance {
+                branch: scene.branch,
+                pause: scene.current,
+                script: scene.script(),
+            }),
+            task_start: start.map(|RunPosition { events, at, .. }| Position { events, at }),
+            waits_until: last_deed.map_or(0, |deed| deed.moment.at + WAITED_FOR_US),
+        };
     }
 
     pub(crate) fn task_view(&self, shown: Position) -> Option<Rc<TaskView>> {
@@ -110,6 +111,7 @@ impl Coursework {
             variant: task.variant,
             owner: task.owner,
             goals: goals_at(shown),
+            lost_goals: task.judge.lost_goals(shown.events),
             goals_when_solved: solved
                 .iter()
                 .flat_map(|solved| goals_at(solved.moment))
@@ -121,18 +123,57 @@ impl Coursework {
         }))
     }
 
-    /// The fragment of a URL that opens the run of this fragment with the task, if one is open. `None` if the task
-    /// is too long for a link.
-    pub(crate) fn with_task(&self, run: String) -> Option<String> {
-        match self.task() {
-            Some(task) => Some(TaskSource::with_run(task.fragment.as_ref()?, &run)),
-            None => Some(run),
+    /// The fragment of a URL that opens the lesson at its present pause, or the task. `None` if neither is open, or it has no link.
+    pub(crate) fn fragment(&self) -> Option<String> {
+        match &self.lesson {
+            Some(scene) => Some(SceneSource::with_pause(
+                scene.fragment.as_ref()?,
+                scene.current,
+            )),
+            None => self.task()?.fragment.clone(),
         }
     }
 
-    /// Whether a lesson or a task is open.
-    pub(crate) fn is_open(&self) -> bool {
-        self.lesson.is_some() || self.task.is_some()
+    /// The fragment of a URL that opens the run of this fragment within the open lesson or task. `None` if the task is too long for
+    /// a link.
+    pub(crate) fn with_run(&self, run: String) -> Option<String> {
+        match self.fragment() {
+            Some(own) => Some(format!("{own}&{run}")),
+            None => self.task.is_none().then_some(run),
+        }
+    }
+
+    /// The answers that the student has chosen in the lesson.
+    pub(crate) fn answers(&self) -> Answers {
+        self.lesson()
+            .map_or_else(Answers::default, |scene| Answers {
+                guesses: (*scene.guesses).clone(),
+                counted: scene.counted.clone(),
+            })
+    }
+
+    /// Takes up the answers that the student had chosen before a reload.
+    pub(crate) fn resume_answers(&mut self, answers: Answers) {
+        if let Some(scene) = &mut self.lesson {
+            scene.guesses = Rc::new(answers.guesses);
+            scene.counted = answers.counted;
+            if scene.arrived {
+                self.advances.extend(scene.arrive());
+            }
+        }
+    }
+
+    /// Whether a lesson is open, or being prepared.
+    pub(crate) fn has_lesson(&self) -> bool {
+        self.lesson.is_some() || self.is_preparing()
+    }
+
+    pub(crate) fn cancel_preparing(&mut self) {
+        self.preparation = None;
+    }
+
+    pub(crate) fn is_preparing(&self) -> bool {
+        self.preparation.is_some()
     }
 
     /// Records that the search has opened the lesson at this pause. That neither finishes the lesson nor moves the student's place in the
@@ -167,39 +208,39 @@ impl Coursework {
         }
     }
 
-    pub(crate) fn open_lesson(&mut self, scene: LessonProgress) {
-        self.lesson = Some(scene);
-    }
-
-    pub(crate) fn leave_lesson(&mut self) {
-        self.lesson = None;
+    pub(super) fn set_lesson(&mut self, lesson: Option<LessonProgress>, player: &mut Player) {
+        self.lesson = lesson;
+        self.guide(player);
     }
 
     /// Makes a pause the present one. The run has yet to come to it.
-    pub(crate) fn aim_at(&mut self, pause: usize) {
+    pub(super) fn aim_at(&mut self, pause: usize, player: &mut Player) {
         if let Some(scene) = &mut self.lesson {
             scene.current = pause;
             scene.arrived = false;
         }
+        self.guide(player);
     }
 
-    /// Aims at the first pause of the shown run after `shown` events, unless the present one is still ahead.
-    pub(crate) fn aim_after(&mut self, shown: u64) {
-        let Some(scene) = &self.lesson else {
+    /// Makes playing stop at the lesson's first pause after the shown moment, unless the present one is still ahead.
+    pub(crate) fn aim_at_next_pause(&mut self, player: &mut Player) {
+        let Some(scene) = self.scripted(player) else {
             return;
         };
+        let shown = player.playback.frame().events;
         let was_passed = scene.arrived || scene.pause().position.events < shown;
         let is_next = |pause: &Pause| pause.run == scene.run && pause.position.events > shown;
         if was_passed && let Some(next) = scene.pauses.iter().position(is_next) {
-            self.aim_at(next);
+            self.aim_at(next, player);
         }
     }
 
     /// Records that the present pause is shown, and what this means for the student's progress.
-    pub(crate) fn arrive(&mut self) {
+    pub(crate) fn arrive(&mut self, player: &mut Player) {
         if let Some(scene) = &mut self.lesson {
             self.advances.extend(scene.arrive());
         }
+        self.guide(player);
     }
 
     /// Chooses an answer to the question of the present step.
@@ -211,7 +252,7 @@ impl Coursework {
     }
 
     /// Exchanges the shown run for that of the present pause, and keeps it for later. Returns whether it was another.
-    pub(crate) fn exchange_run(&mut self, shown: &mut Branches) -> bool {
+    pub(super) fn exchange_run(&mut self, player: &mut Player) -> bool {
         let Some(scene) = &mut self.lesson else {
             return false;
         };
@@ -219,31 +260,27 @@ impl Coursework {
         let Some(next) = scene.other_runs.remove(&run) else {
             return false;
         };
-        shown.cancel();
-        let former = std::mem::replace(shown, next);
-        scene.other_runs.insert(scene.run, former);
+        scene
+            .other_runs
+            .insert(scene.run, player.replace_branches(next));
         scene.run = run;
-        scene.pace = Rc::new(Pace::of(shown.run().trace(), shown.run().setup()));
+        scene.pace = Rc::new(Pace::of(player.run().trace(), player.setup()));
+        self.guide(player);
         true
     }
 
-    pub(crate) fn open_task(&mut self, task: TaskToOpen, prepared: PreparedTask) {
+    pub(super) fn set_task(
+        &mut self,
+        task: TaskToOpen,
+        prepared: PreparedTask,
+        player: &mut Player,
+    ) {
         self.task = Some(TaskProgress::new(task, prepared));
-    }
-
-    /// Ends the task. Returns what opens it again, if the student has tried anything.
-    pub(crate) fn leave_task(&mut self) -> Option<TaskToOpen> {
-        let task = self.task.take()?;
-        let is_tried = !task.judge.deeds().is_empty() || !task.attempts.is_empty();
-        is_tried.then(|| TaskToOpen {
-            source: (*task.source).clone(),
-            variant: task.variant,
-            owner: task.owner,
-        })
+        self.guide(player);
     }
 
     /// The variant of the task and its judge, if the attempt has changed since the last call.
-    pub(crate) fn take_changed_attempt(&mut self, branches: &Branches) -> Option<(u64, &Judge)> {
+    pub(super) fn take_changed_attempt(&mut self, branches: &Branches) -> Option<(u64, &Judge)> {
         let task = self.task.as_mut()?;
         let variant = task.variant?;
         let judge = &task.judge;
@@ -256,21 +293,24 @@ impl Coursework {
         (is_new && !judge.deeds().is_empty() && !judge.has_given_up()).then_some((variant, judge))
     }
 
-    /// Lets the task judge the active branch anew, because that has other actions now.
-    pub(crate) fn forget_judgement(&mut self) {
-        if let Some(task) = &mut self.task {
-            task.branch = None;
-            task.offered = None;
-        }
-    }
-
     /// Judges what has happened in the active branch since the last call, and returns the solution if it is new. A
     /// solution that a branch has already when it becomes active counts for the student's progress, but is not new.
-    pub(crate) fn judge_task(&mut self, branches: &Branches, shown: Position) -> Option<Solution> {
+    pub(super) fn find_solution(&mut self, player: &mut Player) -> Option<Solution> {
+        let solution = self.observe(player);
+        if self.task.is_some() {
+            self.guide(player);
+        }
+        solution
+    }
+
+    fn observe(&mut self, player: &Player) -> Option<Solution> {
         let task = self.task.as_mut()?;
-        let branch = branches.active();
+        let branches = &player.branches;
+        let shown = player.playback.shown();
+        let branch = (branches.active(), player.rewrites());
         let is_other_branch = task.branch.replace(branch) != Some(branch);
         if is_other_branch {
+            task.offered = None;
             task.judge = Judge::new(Rc::clone(&task.prepared));
         }
         if is_other_branch || task.branches != branches.list().count() {

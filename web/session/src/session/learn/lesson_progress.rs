@@ -10,10 +10,19 @@ use glassraft_lessons::scene::{
 };
 use glassraft_run::{BranchId, Branches};
 use glassraft_share::Position;
+use serde::{Deserialize, Serialize};
 
 use crate::model::{Advance, Place, QuizQuestion};
 use crate::session::cluster::time::pace::Pace;
 use crate::session::cluster::time::playback::Script;
+
+/// What a student has answered in a lesson, by the index of each step.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Answers {
+    pub(super) guesses: BTreeMap<usize, usize>,
+    /// The steps whose first answer has counted.
+    pub(super) counted: BTreeSet<usize>,
+}
 
 pub(crate) struct LessonProgress {
     pub(crate) source: SceneSource,

@@ -3,7 +3,9 @@
 pub(crate) mod coursework;
 pub(crate) mod lab_trace;
 mod lesson;
-mod lesson_progress;
+mod lesson_opening;
+pub(crate) mod lesson_preparation;
+pub(crate) mod lesson_progress;
 pub(crate) mod lesson_view;
 pub(crate) mod side_by_side;
 mod task;

@@ -21,8 +21,8 @@ pub(crate) struct TaskProgress {
     pub(crate) translation: Translation,
     pub(crate) owner: TaskOwner,
     pub(crate) judge: Judge,
-    /// The branch that the judge follows; `None` until the run is there.
-    pub(crate) branch: Option<BranchId>,
+    /// The branch that the judge follows, and how often the branches had been replaced then; `None` until the run is there.
+    pub(crate) branch: Option<(BranchId, u64)>,
     pub(crate) attempts: Rc<[EarlierAttempt]>,
     /// The number of branches when the attempts were listed.
     pub(crate) branches: usize,
@@ -58,6 +58,8 @@ pub struct TaskView {
     pub owner: TaskOwner,
     /// The goals at the shown moment.
     pub goals: Vec<GoalState>,
+    /// For each goal, whether it can no longer be reached from the shown moment.
+    pub lost_goals: Vec<bool>,
     /// The solution in the active branch, before or after the shown moment.
     pub solved: Option<Solved>,
     /// The goals at the moment of the solution; empty without one.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_assignments::Work;
 use glassraft_lessons::scene::SceneSource;
 
-use crate::model::{Destination, Exercise, Mistake, Query, Screen};
+use crate::model::{Exercise, Mistake, Query, Screen};
 use crate::session::view::View;
 
 impl View {
@@ -53,22 +53,5 @@ impl View {
     /// Whether the run is covered by something other than a lesson.
     pub fn is_covered(&self) -> bool {
         !self.screen.shows_run() && self.side_by_side().is_none()
-    }
-
-    /// The place in the header to which the screen belongs.
-    pub fn destination(&self) -> Destination {
-        let run = &self.throttled;
-        match self.screen {
-            Screen::Run if run.lesson.is_none() && run.task.is_none() => Destination::Cluster,
-            Screen::Run
-            | Screen::Learn
-            | Screen::SideBySide(_)
-            | Screen::Assignment(_)
-            | Screen::Experiment(_)
-            | Screen::Trial(_)
-            | Screen::Trace => Destination::Learn,
-            Screen::Teach => Destination::Teach,
-            _ => Destination::Exam,
-        }
     }
 }

@@ -10,7 +10,7 @@ use crate::model::{
     Advance, Author, CommandError, Notice, OpenAssignment, PageView, Screen, TaskOwner, TaskToOpen,
 };
 use crate::session::command::AssignmentCommand;
-use crate::session::state::Session;
+use crate::session::learn::coursework::Coursework;
 use crate::session::view::View;
 
 use super::Store;
@@ -114,18 +114,18 @@ impl Store {
         if behind.is_some_and(|it| {
             (&*it.source, it.variant, it.owner) == (&task.source, task.variant, TaskOwner::User)
         }) {
-            view.screen = Screen::Run;
+            self.uncover_run(view);
             return Ok(());
         }
         let best = task.variant.and_then(|variant| {
             let (run, _) = view.progress.work_with(variant)?.attempt(variant)?;
             let recording = link::decode_with(run, RunStart::default()).ok()?;
-            Session::open_attempt(task.clone(), recording, link::split_moment(run).1, false).ok()
+            Coursework::open_attempt(task.clone(), recording, link::split_moment(run).1, false).ok()
         });
-        let Some(session) = best else {
+        let Some(attempt) = best else {
             return self.open_task(task, view);
         };
-        self.open_guided(session, view);
+        self.show_coursework(attempt, Screen::Task, view);
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use crate::session::teach::class::{ClassCommand, ClassEffect};
 use crate::session::view::View;
 
 use super::Store;
-use super::saving::cover_fragment;
+use super::fragments::cover_fragment;
 
 impl Store {
     /// Connects to the process that serves the app, if it lets phones vote.
@@ -70,10 +70,13 @@ impl Store {
             match effect {
                 ClassEffect::Order(order) => self.order(&order),
                 ClassEffect::ShowPage(page) => view.page = page,
-                ClassEffect::Play => view.playing = !self.0.session.borrow().lesson_waits(),
+                ClassEffect::Play => {
+                    view.playing = !self.query(|session| session.coursework.waits(&session.player));
+                }
                 ClassEffect::PreviousPause => {
                     view.playing = false;
-                    self.0.session.borrow_mut().previous_pause()?;
+                    let session = &mut *self.0.session.borrow_mut();
+                    session.coursework.previous_pause(&mut session.player)?;
                 }
             }
         }
@@ -86,7 +89,7 @@ impl Store {
             return Some(cover);
         }
         let session = self.0.session.borrow();
-        let scene = session.scripted()?;
+        let scene = session.coursework.scripted(&session.player)?;
         let step = &scene.played.steps[scene.pause().step];
         let pause = scene.pause();
         let part = match &step.question {

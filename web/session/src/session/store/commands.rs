@@ -1,5 +1,6 @@
 //! Executing commands.
 
+use std::cell::RefMut;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
@@ -9,16 +10,24 @@ use glassraft_run::StepKind;
 
 use crate::browser;
 use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
+use crate::session::cluster::player::Player;
+use crate::session::cluster::time::playback::Playback;
+use crate::session::cluster::undo::Undo;
+use crate::session::cluster::what_happens_if::skip_to_outcome;
 use crate::session::cluster::why_state::WhyCommand;
 use crate::session::command::SessionCommand;
 use crate::session::command_properties::Properties;
-use crate::session::shared::work::LessonOpening;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
+use crate::session::learn::lesson_view::LessonView;
 use crate::session::state::Session;
 use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::{QuestionState, View};
 use crate::texts::Voice;
 
 use super::initial_state::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
+use super::navigation::Visit;
+use super::progress::note_answers;
 use super::{Store, update};
 
 impl Store {
@@ -26,14 +35,14 @@ impl Store {
     pub fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
         let command = as_invited(command, &view);
-        let before = (self.visit(&view), view.page);
+        let before = (Visit::of(&view), view.page);
         let notice = view.notice.clone();
         let properties = Properties::of(&command);
         view.notice.take_if(|shown| properties.outdates(shown));
         let result = self
             .prepare(properties, &mut view)
             .and_then(|()| self.execute(command, &mut view));
-        let has_moved = (self.visit(&view), view.page) != before;
+        let has_moved = (Visit::of(&view), view.page) != before;
         if has_moved {
             view.notice
                 .take_if(|shown| notice.is_some_and(|old| Rc::ptr_eq(shown, &old)));
@@ -57,11 +66,19 @@ impl Store {
         self.open_lesson(source.clone(), LessonOpening::Start, view)
     }
 
+    fn with_undo<T>(&self, command: impl FnOnce(&mut Undo, &mut Player) -> T) -> T {
+        let session = &mut *self.0.session.borrow_mut();
+        command(&mut session.undo, &mut session.player)
+    }
+
     /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
     fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
         let is_voting = view.class.is_voting(view.throttled.lesson.as_ref());
         if is_voting && view.page == PageView::Presenting {
             self.order(&ClassOrder::CloseVote);
+        } else if is_voting {
+            // The phones are still voting, so the answer must not be played before the class has seen its votes.
+            view.page = PageView::Presenting;
         } else if quiz_waits(view) {
             self.continue_quiz(view)?;
         } else if let Some(turn) = view.turn_onwards() {
@@ -75,7 +92,7 @@ impl Store {
     /// Lets a quiz or a lecture take *Back* before the lesson does. Returns whether one has.
     fn lead_backwards(&self, view: &mut View) -> Result<bool, CommandError> {
         if view.question().is_some() {
-            self.0.session.borrow_mut().return_to_question()?;
+            self.in_lesson(Coursework::return_to_question)?;
         } else if let Some(turn) = view.turn_backwards() {
             self.lecture(LectureCommand::TurnBackwards(turn), view)?;
         } else {
@@ -87,8 +104,8 @@ impl Store {
     /// Ends what is under way and would get in the way of a command with these properties.
     fn prepare(&self, properties: Properties, view: &mut View) -> Result<(), CommandError> {
         let mut session = self.0.session.borrow_mut();
-        if session.stepping.is_gliding() {
-            session.finish_glide()?;
+        if session.player.playback.is_gliding() {
+            session.player.take_step(Playback::finish_glide)?;
             // The command may begin the next step, whose animation keeps the caption that it finds.
             update(view, &mut session, true);
         }
@@ -96,13 +113,23 @@ impl Store {
             session.finish_opening()?;
         }
         session
+            .player
             .console
             .set_answers_withheld(view.withholds_answers());
         if properties.pauses {
             view.playing = false;
+            view.is_held = false;
             view.why.close();
         } else if properties.acts {
             view.why.close_and_resume(&mut view.playing);
+            // What a learner tries out at a lesson's pause plays to its outcome, whereas a lecturer may want to step through it.
+            let is_tried_out =
+                view.page != PageView::Presenting && session.player.script().is_some();
+            view.playing |= view.is_held || is_tried_out;
+            view.takes_single_steps = false;
+            if view.lists_questions() {
+                view.lecture.close_prompt();
+            }
         }
         Ok(())
     }
@@ -113,6 +140,7 @@ impl Store {
     )]
     fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
         let session = || self.0.session.borrow_mut();
+        let player = || RefMut::map(session(), |open| &mut open.player);
         let is_taken = match command {
             SessionCommand::TogglePlay | SessionCommand::NextPause => self.lead_onwards(view)?,
             SessionCommand::PreviousPause => self.lead_backwards(view)?,
@@ -124,25 +152,31 @@ impl Store {
         match command {
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
-            SessionCommand::Step => session().step(view.step_by())?,
-            SessionCommand::StepBack => session().step_back(view.step_by())?,
+            SessionCommand::Step => player().step(view.step_by())?,
+            SessionCommand::StepBack => player().step_back(view.step_by())?,
+            SessionCommand::StepToPhase => player().step_to_phase(view.step_by())?,
+            SessionCommand::StepBackToPhase => player().step_back_to_phase(view.step_by())?,
+            SessionCommand::Freeze => {}
             SessionCommand::SkipToOutcome => skip(&mut session(), view),
-            SessionCommand::NextPhase => session().skip_phase(view.speed)?,
+            SessionCommand::NextPhase => {
+                view.takes_single_steps = false;
+                player().skip_phase(view.speed)?;
+            }
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
             SessionCommand::SeeAs(node) => view.picture_choice.see_as(node),
             SessionCommand::EnlargeCatalogs(is_on) => view.picture_choice.enlarge_catalogs(is_on),
-            SessionCommand::Seek(at) => session().seek(at)?,
-            SessionCommand::GoTo(events) => session().go_to(events)?,
-            SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,
-            SessionCommand::GoToMoment(text) => view.playing = session().go_to_moment(&text)?,
-            SessionCommand::ToLive => session().show_latest()?,
+            SessionCommand::Seek(at) => player().seek(at)?,
+            SessionCommand::GoTo(events) => player().go_to(events)?,
+            SessionCommand::ShowMoment(moment) => player().show_opened(Some(moment))?,
+            SessionCommand::GoToMoment(text) => view.playing = player().go_to_moment(&text)?,
+            SessionCommand::ToLive => self.in_lesson(Coursework::show_latest)?,
             SessionCommand::RunUntil(condition) => {
-                session().run_until(&condition, false)?;
+                player().run_until(&condition, false)?;
                 view.playing = true;
             }
-            SessionCommand::DismissResult => session().playback.wait_mut().dismiss(),
-            SessionCommand::FinishCommands => session().playback.wait_mut().start_for_commands(),
+            SessionCommand::DismissResult => player().playback.wait_mut().dismiss(),
+            SessionCommand::FinishCommands => player().playback.wait_mut().start_for_commands(),
             SessionCommand::Cancel => session().cancel(),
 
             SessionCommand::RestartRun => self.start_run(&Rc::clone(&view.setup), view)?,
@@ -161,11 +195,12 @@ impl Store {
             SessionCommand::OpenLesson(source) => self.start_lesson(&source, view)?,
             SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
             SessionCommand::PlayFrom(run, at, text) => self.play_from(&run, at, text, view)?,
-            SessionCommand::NextPause => view.playing = session().next_pause()?,
-            SessionCommand::PreviousPause => session().previous_pause()?,
-            SessionCommand::ReturnToLesson => session().show_pause()?,
-            SessionCommand::Guess(answer) => session().coursework.guess(answer),
-            SessionCommand::LeaveLesson => self.leave_lesson(view)?,
+            SessionCommand::NextPause => view.playing = self.in_lesson(Coursework::next_pause)?,
+            SessionCommand::PreviousPause => self.in_lesson(Coursework::previous_pause)?,
+            SessionCommand::SwapRuns => self.swap_runs(view),
+            SessionCommand::ReturnToLesson => self.in_lesson(Coursework::show_pause)?,
+            SessionCommand::Guess(answer) => guess(&mut session(), answer, view),
+            SessionCommand::LeaveLesson => self.leave_lesson(view),
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
             SessionCommand::Exam(exam) => self.exam(exam, view)?,
@@ -177,23 +212,23 @@ impl Store {
 
             SessionCommand::SwitchBranch(branch) => {
                 view.notice = None;
-                session().open_branch(branch)?;
+                self.in_lesson(|lesson, run| lesson.open_branch(branch, run))?;
             }
-            SessionCommand::ShowBranchAt(branch, at) => session().show_branch_at(branch, at)?,
-            SessionCommand::RenameBranch(id, name) => session().branches.rename(id, &name)?,
-            SessionCommand::DeleteBranch(branch) => session().delete_branch(branch)?,
-            SessionCommand::UndeleteBranch => session().undelete_branch()?,
-            SessionCommand::HashBranches => session().hash_branches()?,
-            SessionCommand::CompareBranches(pair) => session().compare_branches(pair)?,
+            SessionCommand::ShowBranchAt(branch, at) => player().show_branch_at(branch, at)?,
+            SessionCommand::RenameBranch(id, name) => player().branches.rename(id, &name)?,
+            SessionCommand::DeleteBranch(branch) => player().delete_branch(branch)?,
+            SessionCommand::UndeleteBranch => player().undelete_branch()?,
+            SessionCommand::HashBranches => player().hash_branches()?,
+            SessionCommand::CompareBranches(pair) => player().compare_branches(pair)?,
 
             SessionCommand::ToggleNode(node) => session().toggle_node(node)?,
             SessionCommand::Act(actions) => session().act(actions)?,
             SessionCommand::Arrange(wanted) => arrange(&mut session(), wanted, view)?,
             SessionCommand::Futures(wanted) => futures(&mut session(), wanted, view)?,
             SessionCommand::Why(asked) => ask_why(&mut session(), asked, view)?,
-            SessionCommand::Undo => session().undo()?,
-            SessionCommand::Redo => session().redo()?,
-            SessionCommand::SwapEndings => session().swap_endings()?,
+            SessionCommand::Undo => self.with_undo(Undo::undo)?,
+            SessionCommand::Redo => self.with_undo(Undo::redo)?,
+            SessionCommand::SwapEndings => self.with_undo(Undo::swap_endings)?,
 
             SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
             SessionCommand::RunLine(node, line) => {
@@ -204,7 +239,7 @@ impl Store {
             SessionCommand::ExplainLine(node, line) => explain(&mut session(), node, line, view)?,
             SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
             SessionCommand::StopCommand(id) => session().stop_command(id),
-            SessionCommand::AddFile(name, bytes) => session().add_file(&name, bytes.to_vec())?,
+            SessionCommand::AddFile(name, bytes) => player().add_file(&name, bytes.to_vec())?,
 
             SessionCommand::ShowNotice(notice) => view.notice = Some(Rc::new(notice)),
             SessionCommand::DismissNotice => view.notice = None,
@@ -222,25 +257,52 @@ impl Store {
     }
 }
 
-/// Turns a click on the node to which a lesson has invited the learner into *Next*, so that the click does not start a branch.
+/// Turns a click on the node at which a lesson's invitation points into *Next*, which does what the invitation says.
 fn as_invited(command: SessionCommand, view: &View) -> SessionCommand {
-    match (&command, view.invitation()) {
-        (SessionCommand::ToggleNode(node), Some(invitation)) if invitation.is_click_on(*node) => {
-            SessionCommand::NextPause
-        }
-        _ => command,
+    if view
+        .invitation()
+        .is_none_or(|invitation| command != SessionCommand::ToggleNode(invitation.node))
+    {
+        return command;
     }
+    if view
+        .throttled
+        .lesson
+        .as_ref()
+        .is_some_and(LessonView::needs_guess)
+    {
+        return SessionCommand::ShowNotice(Notice::AnswerFirst);
+    }
+    focus_next();
+    SessionCommand::NextPause
+}
+
+fn guess(session: &mut Session, answer: usize, view: &View) {
+    session.coursework.guess(answer);
+    note_answers(session, view.run_key);
+    focus_next();
+}
+
+/// Gives the focus to the button that goes on with the lesson, so that the space bar does what that button says.
+fn focus_next() {
+    browser::blur();
+    browser::focus_named_once_drawn("scene-next");
 }
 
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
+    let Session {
+        coursework, player, ..
+    } = session;
     view.steps_through = false;
+    view.takes_single_steps = false;
     if view.playing {
         view.playing = false;
-    } else if session.lesson_waits() {
-        view.playing = session.next_pause()?;
-    } else if !session.lesson_has_ended() {
+    } else if coursework.waits(player) {
+        view.playing = coursework.next_pause(player)?;
+    } else if !coursework.has_ended(player) {
         view.playing = true;
-        session.aim_at_next_pause();
+        coursework.aim_at_next_pause(player);
+        player.playback.go_on();
     }
     Ok(())
 }
@@ -249,16 +311,18 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
 fn begin_stepping(view: &mut View) {
     uncover_panel(view);
     view.playing = false;
+    view.is_held = false;
+    view.takes_single_steps = false;
     view.step_kind = StepKind::Change;
     view.steps_through = true;
 }
 
 fn ask_why(session: &mut Session, asked: WhyCommand, view: &mut View) -> Result<(), CommandError> {
-    view.ask_why(asked, session)?;
+    view.ask_why(asked, &session.player)?;
     view.continue_forecast();
     if view.why.answer().is_some() || view.why.list().is_some() {
         // A `run` in the console would move on from the moment that the question is about.
-        session.playback.wait_mut().hold_commands(true);
+        session.player.playback.wait_mut().hold_commands(true);
     }
     Ok(())
 }
@@ -267,12 +331,13 @@ fn skip(session: &mut Session, view: &mut View) {
     if view.can_skip() || view.seen_by().is_some() {
         // No single node knows the outcome.
         view.picture_choice.see_as(None);
-        session.skip_to_outcome();
+        skip_to_outcome(&mut session.player, &session.undo);
+        view.is_held |= view.playing && view.page == PageView::Presenting;
         // A live cluster cannot be hurried.
-        view.playing = session.follows() && session.playback.is_live();
+        view.playing = session.player.follows() && session.player.playback.is_live();
         view.steps_through = true;
     } else if view.throttled.actions == 0 {
-        session.skip_to_outcome();
+        skip_to_outcome(&mut session.player, &session.undo);
     }
 }
 
@@ -284,9 +349,10 @@ fn write(
 ) -> Result<(), CommandError> {
     view.lecture.close_prompt();
     begin_stepping(view);
+    view.takes_single_steps = true;
     // Otherwise the next Enter would press the same button, and start another write.
     browser::focus_named_once_drawn("step");
-    session.begin_undo_step(None)?;
+
     session.step_through(node, line)
 }
 
@@ -301,6 +367,7 @@ fn arrange(
         begin_stepping(view);
         browser::scroll_to_top();
     }
+    view.playing |= view.is_held;
     session.arrange(wanted)
 }
 
@@ -315,7 +382,9 @@ fn futures(
     } else if !browser::is_desk() {
         browser::scroll_to_named_once_drawn("futures");
     }
-    session.futures(wanted)
+    session
+        .futures
+        .execute(wanted, &mut session.player, &mut session.undo)
 }
 
 /// Runs a line, and shows the logs and the rules, which explain the step that it causes.

@@ -3,17 +3,18 @@
 use std::rc::Rc;
 
 use glassraft_console::prompt_node;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_lessons::task::TaskSource;
 use glassraft_raft::{Order, Setting};
 use glassraft_run::Run;
-use glassraft_share::{Position, RunStart};
+use glassraft_share::{Position, RunStart, link};
 use glassraft_world::SystemKind;
 
 use crate::browser;
-use crate::model::{CommandError, Mistake, Screen, Tab};
+use crate::model::{CommandError, Mistake, PageView, Tab};
+use crate::session::cluster::player::Player;
 use crate::session::exam::{ExamCommand, ExamContext, ExamEffect, ExamState};
-use crate::session::state::Session;
+use crate::session::learn::coursework::Coursework;
 use crate::session::teach::class::ClassCommand;
 use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::View;
@@ -28,10 +29,10 @@ impl Store {
         self.carry_out(effects, view)
     }
 
-    /// Opens the table or the practice that the app's address names, and returns whether it names one.
-    pub(super) fn open_exam_in_address(&self, view: &mut View) -> bool {
+    /// Opens the table or the practice that an address names, and returns whether it names one.
+    pub(super) fn open_linked_exam(&self, address: &str, view: &mut View) -> bool {
         let (exam, context) = with_context(view);
-        let opened = exam.open_address(&browser::whole_fragment(), &browser::fragment(), &context);
+        let opened = exam.open_address(address, &link::fragment_of(address), &context);
         opened.is_some_and(|effects| self.carry_out(effects, view).is_ok())
     }
 
@@ -41,13 +42,20 @@ impl Store {
                 ExamEffect::Show(screen) => self.show_screen(screen, view),
                 ExamEffect::Update(screen) => view.screen = screen,
                 ExamEffect::OpenLesson(lesson, screen, opening) => {
-                    self.open_lesson_as(lesson, screen, opening, view)?;
+                    self.show_coursework(
+                        Coursework::open_lesson(SceneSource::Text(lesson), opening)?,
+                        screen,
+                        view,
+                    );
                 }
                 ExamEffect::OpenTask(task) => {
                     self.open_task(TaskSource::Text(task).into(), view)?;
                 }
                 ExamEffect::OpenClass if view.class.can_open() => {
                     self.class(ClassCommand::Open, view)?;
+                }
+                ExamEffect::OpenClass if view.class.opened().is_some() => {
+                    view.page = PageView::Presenting;
                 }
                 ExamEffect::OpenClass => {}
                 ExamEffect::StartPaused(run, picture) => self.start_paused(&run, picture, view)?,
@@ -70,8 +78,10 @@ impl Store {
             events: run.trace().len(),
             at: run.now(),
         };
-        let session = Session::open(run.recording().clone(), Some(loaded))?;
-        self.keep_and_replace(session, view);
+        self.show_example(
+            Player::open(run.recording().clone(), Some(loaded), false)?,
+            view,
+        );
         view.picture_choice.choose(Some(picture));
         view.playing = false;
         view.drawer = view.drawer.and(Some(Tab::Console));
@@ -86,7 +96,7 @@ impl Store {
             self.start_default_run(RunStart { seed, ..start }, view)?;
             view.picture_choice.choose(Some(Picture::Logs));
         }
-        view.screen = Screen::Run;
+        self.uncover_run(view);
         view.drawer = view.drawer.and(Some(Tab::Console));
         let mut session = self.0.session.borrow_mut();
         session.finish_opening()?;
@@ -100,7 +110,7 @@ impl Store {
                 // A member of etcd reads its options when it starts.
                 let verb = if is_on { "break" } else { "keep" };
                 let name = mistake.name();
-                let node = prompt_node(session.playback.frame());
+                let node = prompt_node(session.player.playback.frame());
                 session.submit(
                     node,
                     format!("set all {verb} {name}\nkill all\nrestart all"),

@@ -4,16 +4,16 @@ use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::Picture;
-use glassraft_run::Branches;
-use glassraft_share::{Position, RunStart};
+use glassraft_share::Position;
 
 use crate::model::{CommandError, Notice, PageView, Screen, TrialId, WatchedTrial};
+use crate::session::cluster::player::Player;
 use crate::session::command::ExperimentCommand;
-use crate::session::state::{FIRST_BRANCH, Session};
 use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
 
 use super::Store;
+use super::shelf::KeptRun;
 
 impl Store {
     pub(super) fn experiment(
@@ -71,29 +71,23 @@ impl Store {
         };
         run.advance(end_us + aftermath_us);
 
-        let recording = run.recording();
-        let mut session = Session::new(
-            RunStart::new(&recording.setup, recording.seed),
-            recording.setup.clone(),
-        )?;
-        let prepared = recording.actions.len();
-        session.set_branches(Branches::new(run, FIRST_BRANCH)?);
-        session.origin.hand_over_after(prepared);
-        session.show_opened(Some(start))?;
+        let mut player = Player::of(run);
+        player.origin.hand_over_after(player.run().action_count());
+        player.show_opened(Some(start))?;
 
         let lesson = view.screen.shows_run().then(|| self.shelf().current);
-        self.replace_session(session, None, view);
-        view.picture_choice.choose(Some(Picture::Cluster));
-        view.playing = false;
-        view.drawer = None;
-        view.screen = Screen::Trial(Rc::new(WatchedTrial {
+        let trial = WatchedTrial {
             experiment,
             id,
             series,
             measure,
             end_us,
             lesson,
-        }));
+        };
+        self.show_run(KeptRun::new(player, Screen::Trial(Rc::new(trial))), view);
+        view.picture_choice.choose(Some(Picture::Cluster));
+        view.playing = false;
+        view.drawer = None;
         Ok(())
     }
 

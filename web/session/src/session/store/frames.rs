@@ -28,10 +28,13 @@ impl Store {
     pub(super) fn schedule_frame(&self) {
         let view = self.view();
         let session = self.0.session.borrow();
-        let needs_frames = session.needs_time()
-            || session.follows()
+        let needs_frames = session.player.needs_time()
+            || session.player.follows()
             || view.why.awaits_forecast()
-            || session.playback.needs_to_look_ahead(&session.branches);
+            || session
+                .player
+                .playback
+                .needs_to_look_ahead(&session.player.branches);
         // The run waits behind whatever covers it, unless it is that of a process.
         let waits = view.is_covered() && session.remote.is_none();
         drop(session);
@@ -63,7 +66,7 @@ impl Store {
         let was_busy = view.busy;
         let (needed_time, result) = {
             let mut session = self.0.session.borrow_mut();
-            let needs_time = session.needs_time();
+            let needs_time = session.player.needs_time();
             let speed = (view.playing || needs_time).then_some(view.speed);
             let result = session.advance(passed_ms, speed, now + BUDGET_MS);
             (needs_time, result)
@@ -73,7 +76,7 @@ impl Store {
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
         // If no frame follows, this one has to update the throttled part, too.
-        let has_ended = needed_time && !self.0.session.borrow().needs_time();
+        let has_ended = needed_time && !self.0.session.borrow().player.needs_time();
         let is_throttle_over = now - self.0.throttled_at_ms.get() >= THROTTLE_MS;
         self.conclude(view, is_throttle_over || was_busy || has_ended);
         *self.0.next_frame.borrow_mut() = None;
@@ -89,13 +92,16 @@ impl Store {
         let has_work = view.busy
             || view.why.awaits_forecast()
             || view.speed == Speed::Max
-            || session.needs_time()
+            || session.player.needs_time()
             || session
-                .guidance()
-                .script
+                .player
+                .script()
                 .is_some_and(|script| script.stop.is_some())
-            || session.playback.needs_to_look_ahead(&session.branches)
-            || session.playback.wait().is_at_full_speed();
+            || session
+                .player
+                .playback
+                .needs_to_look_ahead(&session.player.branches)
+            || session.player.playback.wait().is_at_full_speed();
         let frame = &view.frame;
         let has_clients = frame.workload.clients > 0 || !frame.requests.is_empty();
         !has_work

@@ -10,69 +10,115 @@ use glassraft_world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen, Theme,
+    CommandError, Notice, PageView, PictureChoice, Screen, SessionToOpen, Speed, Tab, TaskOwner,
+    TaskToOpen, Theme,
 };
-use crate::session::cluster::first_run::TEXTBOOK_SEEDS;
-use crate::session::shared::work::LessonOpening;
+use crate::session::cluster::first_run::{TEXTBOOK_SEEDS, first_screen, fresh};
+use crate::session::cluster::player::Player;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::state::Session;
+use crate::storage::OwnRunNote;
 use crate::texts::Voice;
 
-use super::previous_runs::OWN_TASK;
+use super::shelf::{HistoryNote, KeptRun};
 
-/// A session that is about to be shown.
+/// A run that is about to be shown.
 pub(super) struct Opened {
-    pub(super) session: Session,
+    pub(super) run: KeptRun,
     pub(super) notice: Option<Notice>,
-    /// The id under which the session is saved; `None` for a new one.
-    pub(super) id: Option<String>,
-    pub(super) playing: bool,
     pub(super) speed: Option<Speed>,
 }
 
 impl Opened {
-    pub(super) fn new(session: Session, playing: bool, notice: Option<Notice>) -> Self {
+    /// A session that belongs to its lesson or task, or else to whom the history's note says, or else to the user.
+    pub(super) fn new(
+        session: impl Into<Session>,
+        note: Option<&HistoryNote>,
+        playing: bool,
+        notice: Option<Notice>,
+    ) -> Self {
+        let run = KeptRun::opened(session.into(), HistoryNote::screen(note));
+        let key = note.map_or(run.key, |known| known.run);
         Self {
-            session,
-            playing,
+            run: KeptRun {
+                key,
+                playing,
+                ..run
+            },
             notice,
-            id: None,
             speed: None,
         }
     }
+
+    pub(super) fn saved(
+        saved: &SessionToOpen,
+        note: Option<&HistoryNote>,
+    ) -> Result<Self, CommandError> {
+        let notice = saved.session.may_differ().then_some(Notice::OlderRun);
+        let mut opened = Self::new(Session::restore(saved)?, note, saved.playing, notice);
+        opened.run.id.clone_from(&saved.id);
+        opened.speed = saved.speed;
+        Ok(opened)
+    }
+}
+
+/// Whether the address names a screen behind which the user's own run waits.
+pub(super) fn is_covered() -> bool {
+    let address = browser::fragment();
+    let (fragment, _) = PageView::split(&address);
+    Screen::is_cover(fragment)
+        || LectureSource::from_fragment(fragment).is_some()
+        || served_file().is_some()
+}
+
+/// The user's own run as it was set aside before a reload.
+pub(super) fn recovered_own_run(
+    (note, saved): (OwnRunNote, Option<SessionToOpen>),
+) -> Option<KeptRun> {
+    let mut session = match saved {
+        Some(whole) => Session::restore(&whole).ok()?,
+        None => {
+            open_fragment(&link::fragment_of(&note.link), None)
+                .ok()?
+                .run
+                .session
+        }
+    };
+    session
+        .player
+        .origin
+        .hand_over_after(usize::try_from(note.prepared).ok()?);
+    let mut picture_choice = PictureChoice::default();
+    picture_choice.choose_from(&note.link);
+    Some(KeptRun {
+        key: note.key,
+        id: note.id,
+        playing: note.playing,
+        picture_choice: Some(picture_choice),
+        ..KeptRun::new(session, Screen::OwnRun)
+    })
 }
 
 /// Restores a saved session. Without one, or if that fails, opens the run of the address.
-pub(super) fn initial_session(saved: Option<SessionToOpen>, notice: Option<Notice>) -> Opened {
-    let mut notice = notice;
+pub(super) fn initial_session(saved: Option<SessionToOpen>, mut notice: Option<Notice>) -> Opened {
     let address = browser::fragment();
     let (fragment, _) = PageView::split(&address);
-    let is_covered = Screen::is_cover(fragment) || LectureSource::from_fragment(fragment).is_some();
-    let fragment = if served_file().is_some() || is_covered {
-        ""
-    } else {
-        fragment
-    };
-    if let Some(saved) = saved {
-        if saved.session.may_differ() {
-            notice = Some(Notice::OlderRun);
+    let note = HistoryNote::read();
+    match saved.map(|session| Opened::saved(&session, note.as_ref())) {
+        Some(Ok(opened)) => {
+            return Opened {
+                notice: opened.notice.or(notice),
+                ..opened
+            };
         }
-        match Session::restore(&saved) {
-            Ok(session) => {
-                return Opened {
-                    session,
-                    notice,
-                    id: saved.id,
-                    playing: saved.playing,
-                    speed: saved.speed,
-                };
-            }
-            Err(error) => notice = Some(Notice::CommandFailed(error)),
-        }
+        Some(Err(error)) => notice = Some(Notice::CommandFailed(error)),
+        None => {}
     }
-    if fragment.is_empty() {
+    if fragment.is_empty() || is_covered() {
         return new_session(notice);
     }
-    match open_fragment(fragment) {
+    match open_fragment(fragment, note.as_ref()) {
         Ok(opened) => Opened {
             notice: notice.or(opened.notice),
             ..opened
@@ -97,13 +143,25 @@ pub(super) fn served_file() -> Option<String> {
 pub(super) fn new_session(notice: Option<Notice>) -> Opened {
     let place = browser::random() % TEXTBOOK_SEEDS.len() as u64;
     let seed = TEXTBOOK_SEEDS[usize::try_from(place).unwrap_or(0)];
-    Opened::new(Session::first_screen(seed), true, notice)
+    Opened::new(first_screen(seed), None, true, notice)
 }
 
 /// Why the app's address cannot be opened.
 pub(super) enum AddressError {
     Link(LinkError),
     Command(CommandError),
+}
+
+impl From<LinkError> for AddressError {
+    fn from(error: LinkError) -> Self {
+        Self::Link(error)
+    }
+}
+
+impl From<CommandError> for AddressError {
+    fn from(error: CommandError) -> Self {
+        Self::Command(error)
+    }
 }
 
 impl AddressError {
@@ -124,45 +182,55 @@ impl AddressError {
     }
 }
 
-/// Opens the run, the lesson or the task that a fragment names. The fragment no longer contains its `PageView`.
-pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
+/// Opens the run, the lesson or the task that a fragment names. The fragment no longer contains its `PageView`. `note` is what the
+/// browser's history knows about it.
+pub(super) fn open_fragment(
+    fragment: &str,
+    note: Option<&HistoryNote>,
+) -> Result<Opened, AddressError> {
+    let invalid = |reason| AddressError::Command(CommandError::Line(reason));
     let (run, shown) = link::split_moment(fragment);
-    if let Some(scene) = SceneSource::from_fragment(run) {
-        let opened = scene
-            .map_err(CommandError::Line)
-            .and_then(|(source, pause)| {
-                let opening =
-                    pause.map_or(LessonOpening::Start, |at| LessonOpening::Pause(at, shown));
-                Ok(Opened::new(
-                    Session::open_lesson(source, opening)?,
-                    pause.is_none(),
-                    None,
-                ))
-            });
-        return opened.map_err(AddressError::Command);
+    if let Some(lesson) = SceneSource::from_fragment(run) {
+        let (source, pause) = lesson.map_err(invalid)?;
+        let (opened, playing) = match (pause, link::run_in(fragment)) {
+            (Some(number), Some(experiment)) => {
+                let recording = link::decode_with(experiment, default_start())?;
+                let saved = glassraft_share::Session {
+                    shown,
+                    ..glassraft_share::Session::of(recording, String::new())
+                };
+                (
+                    Coursework::resume_lesson(source, number, saved)?,
+                    shown.is_none(),
+                )
+            }
+            (Some(number), None) => (
+                Coursework::open_lesson(source, LessonOpening::Pause(number, shown))?,
+                false,
+            ),
+            (None, _) => (Coursework::open_lesson(source, LessonOpening::Start)?, true),
+        };
+        return Ok(Opened::new(opened, note, playing, None));
     }
     let Some(task) = TaskSource::from_fragment(fragment) else {
-        return open_run(fragment, None);
+        return open_run(fragment, None, note);
     };
-    let variant = TaskSource::variant_in(fragment);
-    let linked = |source, owner| TaskToOpen {
+    let (source, attempt) = task.map_err(invalid)?;
+    let is_own = attempt.is_none() || note.is_some_and(|known| known.is_own_attempt);
+    let linked = TaskToOpen {
         source,
-        variant,
-        owner,
+        variant: TaskSource::variant_in(fragment),
+        owner: if is_own {
+            TaskOwner::User
+        } else {
+            TaskOwner::Other
+        },
     };
-    match task.map_err(|error| AddressError::Command(CommandError::Line(error)))? {
-        (source, Some(attempt)) => {
-            let is_own = browser::history_state().is_some_and(|state| state.ends_with(OWN_TASK))
-                && browser::fragment() == fragment;
-            let owner = if is_own {
-                TaskOwner::User
-            } else {
-                TaskOwner::Other
-            };
-            open_run(attempt, Some(linked(source, owner)))
-        }
-        (source, None) => Ok(Opened::new(
-            Session::open_task(linked(source, TaskOwner::User)).map_err(AddressError::Command)?,
+    match attempt {
+        Some(attempted) => open_run(attempted, Some(linked), note),
+        None => Ok(Opened::new(
+            Coursework::open_task(linked)?,
+            note,
             true,
             None,
         )),
@@ -170,24 +238,29 @@ pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
 }
 
 /// Opens the run of a fragment, which may be an attempt at a task.
-fn open_run(fragment: &str, task: Option<TaskToOpen>) -> Result<Opened, AddressError> {
+fn open_run(
+    fragment: &str,
+    task: Option<TaskToOpen>,
+    note: Option<&HistoryNote>,
+) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
-    let recording = link::decode_with(fragment, default_start()).map_err(AddressError::Link)?;
+    let recording = link::decode_with(fragment, default_start())?;
     let is_older = glassraft_share::may_differ(recording.setup.behaviour, &recording.actions);
-    let session = match task {
-        Some(linked) => Session::open_attempt(linked, recording, moment, is_older),
-        None => Session::open_recorded(recording, moment, is_older),
+    let session: Session = match task {
+        Some(linked) => Coursework::open_attempt(linked, recording, moment, is_older)?.into(),
+        None => Player::open(recording, moment, is_older)?.into(),
     };
     Ok(Opened::new(
-        session.map_err(AddressError::Command)?,
+        session,
+        note,
         moment.is_none(),
         is_older.then_some(Notice::OlderRun),
     ))
 }
 
-pub(super) fn fresh_session() -> Session {
+pub(super) fn fresh_player() -> Player {
     let start = default_start();
-    Session::fresh(start, setup_of(start)).expect("the default setup is valid")
+    fresh(setup_of(start), start.seed).expect("the default setup is valid")
 }
 
 /// The default setup of a run with these nodes.
@@ -231,10 +304,10 @@ pub(super) const DRAWER_KEY: &str = "glassraft.drawer";
 
 /// The drawer is as the user left it, except that a task needs the console, and a lesson nothing.
 pub(super) fn first_drawer(session: &Session) -> Option<Tab> {
-    if session.is_guided() {
+    if session.coursework.has_lesson() || session.coursework.task().is_some() {
         return session.coursework.task().map(|_| Tab::Console);
     }
-    if session.origin.start().system == SystemKind::Maelstrom {
+    if session.setup().system_kind() == SystemKind::Maelstrom {
         return Some(Tab::Tables);
     }
     Tab::from_stored(&browser::stored(DRAWER_KEY)?)

@@ -9,10 +9,11 @@ use glassraft_lessons::task::TaskSource;
 
 use crate::browser;
 use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Screen};
+use crate::session::cluster::player::{Deferred, Player};
 use crate::session::command::LearnCommand;
 use crate::session::exam::screen_behind;
-use crate::session::shared::work::LessonOpening;
-use crate::session::state::Session;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::view::{QuestionState, View};
 
 use super::Store;
@@ -32,11 +33,14 @@ impl Store {
             LearnCommand::OpenTask(task) => self.open_task(task, view)?,
             LearnCommand::WatchSolution => {
                 if let Some(task) = view.throttled.task.clone() {
-                    let solution = Session::open_solution((*task.source).clone())?;
-                    if task.deeds.is_empty() && task.attempts.is_empty() {
-                        self.open_guided(solution, view);
-                    } else {
-                        self.keep_and_replace(solution, view);
+                    let attempt = view.run_key;
+                    self.show_coursework(
+                        Coursework::open_solution((*task.source).clone())?,
+                        Screen::Task,
+                        view,
+                    );
+                    if !(task.deeds.is_empty() && task.attempts.is_empty()) {
+                        self.shelf().former = Some(attempt);
                         view.notice = Some(Rc::new(Notice::RunReplaced));
                     }
                 }
@@ -44,7 +48,12 @@ impl Store {
             LearnCommand::RestartTask => {
                 view.playing = true;
                 view.notice = None;
-                self.0.session.borrow_mut().restart_task()?;
+                // Each attempt is a branch, so the present one is kept.
+                self.0
+                    .session
+                    .borrow_mut()
+                    .player
+                    .fork_at(0, Deferred::Nothing)?;
             }
             LearnCommand::ShowHint => {
                 if let Some(task) = &view.throttled.task {
@@ -53,17 +62,8 @@ impl Store {
             }
             LearnCommand::LeaveTask => match view.work_of_task().cloned() {
                 Some(work) => self.resume_work(&work, view)?,
-                None => {
-                    self.0.session.borrow_mut().leave_task();
-                    self.take_over_run(view);
-                }
+                None => self.close_screen(view),
             },
-            LearnCommand::ReturnToTask(task) => {
-                let mut session = self.0.session.borrow_mut();
-                let recording = session.recording().clone();
-                view.notice = None;
-                session.restore_task(&task, &recording)?;
-            }
         }
         Ok(())
     }
@@ -96,14 +96,13 @@ impl Store {
 
     /// Goes on in the quiz: back to its question, to the answer once there is a guess, or to the next question.
     pub(super) fn continue_quiz(&self, view: &mut View) -> Result<(), CommandError> {
-        let session = || self.0.session.borrow_mut();
         match view.question_state() {
             Some(QuestionState::Left) => {
                 view.playing = false;
-                session().return_to_question()
+                self.in_lesson(Coursework::return_to_question)
             }
             Some(QuestionState::Guessed) => {
-                view.playing = session().next_pause()?;
+                view.playing = self.in_lesson(Coursework::next_pause)?;
                 Ok(())
             }
             Some(QuestionState::Answered) => match view.quiz.as_deref() {
@@ -117,32 +116,40 @@ impl Store {
                         view,
                     )
                 }
-                _ => self.leave_lesson(view),
+                _ => {
+                    self.leave_lesson(view);
+                    Ok(())
+                }
             },
             Some(QuestionState::Playing | QuestionState::Open) | None => Ok(()),
         }
     }
 
-    /// Ends the lesson. The result of a quiz is shown in its place.
-    pub(super) fn leave_lesson(&self, view: &mut View) -> Result<(), CommandError> {
-        let screen = match screen_behind(&view.screen) {
-            Some(tool) => tool,
-            None if view.question().is_some() => Screen::Learn,
-            None => {
-                view.playing = false;
-                self.0.session.borrow_mut().leave_lesson()?;
-                self.take_over_run(view);
-                return Ok(());
-            }
-        };
-        self.show_screen(screen, view);
-        Ok(())
+    /// Leaves the lesson for the tool that has made it, for the result of its quiz, or else for where the user came from.
+    pub(super) fn leave_lesson(&self, view: &mut View) {
+        match screen_behind(&view.screen) {
+            Some(tool) => self.show_screen(tool, view),
+            None if view.question().is_some() => self.show_screen(Screen::Learn, view),
+            None => self.close_screen(view),
+        }
+    }
+
+    /// Executes a command of the open lesson.
+    pub(super) fn in_lesson<T>(
+        &self,
+        command: impl FnOnce(&mut Coursework, &mut Player) -> T,
+    ) -> T {
+        let session = &mut *self.0.session.borrow_mut();
+        command(&mut session.coursework, &mut session.player)
     }
 
     fn ask(&self, quiz: Quiz, view: &mut View) -> Result<(), CommandError> {
         if let Some(question) = quiz.question() {
-            let session = Session::open_question(question, browser::random())?;
-            self.open_guided(session, view);
+            self.show_coursework(
+                Coursework::open_question(question, browser::random())?,
+                Screen::Lesson,
+                view,
+            );
             view.quiz = Some(Rc::new(quiz));
         }
         Ok(())

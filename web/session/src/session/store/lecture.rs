@@ -5,14 +5,16 @@ use glassraft_share::RunStart;
 use glassraft_world::SystemKind;
 
 use crate::browser;
-use crate::model::{CommandError, Destination, PageView};
-use crate::session::shared::work::LessonOpening;
+use crate::model::{CommandError, Destination, PageView, Screen};
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::state::Session;
 use crate::session::teach::lecture::{LectureCommand, LectureEffect, Stage, Stop};
 use crate::session::view::View;
 
 use super::Store;
-use super::initial_state::fresh_session;
+use super::initial_state::fresh_player;
+use super::shelf::KeptRun;
 
 impl Store {
     pub(super) fn lecture(
@@ -24,7 +26,7 @@ impl Store {
         let effect = view.lecture.execute(command, scene, browser::epoch_ms());
         match effect.map_err(CommandError::Lecture)? {
             Some(LectureEffect::Show(stop)) => self.show_stop(*stop, view)?,
-            Some(LectureEffect::SwapRuns) => self.swap_runs(view),
+
             Some(LectureEffect::End) => {
                 self.go(Destination::Teach, view);
                 view.lecture.set_plan(None);
@@ -38,16 +40,16 @@ impl Store {
         match &stop.stage {
             Stage::Lesson(staging, opening) => {
                 // The lesson opens at once, so that the projector shows no empty cluster in between, and no key is lost.
-                let mut session = Session::open_lesson(staging.lesson.clone(), *opening)?;
+                let mut session =
+                    Session::from(Coursework::open_lesson(staging.lesson.clone(), *opening)?);
                 session.finish_opening()?;
-                self.open_guided(session, view);
+                self.show_opened_run(KeptRun::new(session, staging.screen.clone()), view);
                 view.playing = matches!(opening, LessonOpening::Start);
                 view.exam.adopt_table(staging.table.clone());
-                view.screen = staging.screen.clone();
             }
             Stage::Cover(screen) => {
                 // A new cluster waits behind a slide or a table of systems, ready for improvising.
-                self.open_guided(fresh_session(), view);
+                self.show_opened_run(KeptRun::new(fresh_player(), Screen::Slide), view);
                 view.screen = screen.clone();
             }
         }
@@ -106,13 +108,5 @@ impl Store {
             .session
             .borrow_mut()
             .arrange(Arrangement::Question(question))
-    }
-
-    fn swap_runs(&self, view: &mut View) {
-        let current = self.shelf().current;
-        let former = self.shelf().former.replace(current);
-        if self.return_to(former, view) {
-            view.playing = false;
-        }
     }
 }

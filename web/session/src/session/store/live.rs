@@ -7,9 +7,9 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{Notice, PageView, Screen};
-use crate::session::cluster::live::followed_cluster::RemoteRequest;
+use crate::session::cluster::live::followed_cluster::{Remote, RemoteRequest};
 use crate::session::command::SessionCommand;
-use crate::session::state::Session;
+
 use crate::storage::SessionStorage;
 
 use super::Store;
@@ -33,7 +33,7 @@ impl Store {
         let open = Rc::new({
             let opened = Rc::clone(&opened);
             move |session| {
-                let store = Self::with_session(session, SessionStorage::default());
+                let store = Self::with_session(session, None, SessionStorage::default());
                 *opened.borrow_mut() = Some(store.clone());
                 if let Some(done) = done.take() {
                     done(store);
@@ -61,7 +61,13 @@ impl Store {
     }
 
     fn receive(&self, text: &str) {
-        let received = self.0.session.borrow_mut().receive(text);
+        let received = {
+            let session = &mut *self.0.session.borrow_mut();
+            session
+                .remote
+                .as_mut()
+                .map_or(Ok(()), |remote| remote.receive(text, &mut session.player))
+        };
         if let Err(error) = received {
             let notice = Notice::CommandFailed(error);
             self.send(SessionCommand::ShowNotice(notice));
@@ -70,8 +76,14 @@ impl Store {
 
     /// Sends what the user asks of the cluster.
     pub(super) fn send_remote_requests(&self) {
-        let requests = self.0.session.borrow_mut().take_remote_requests();
-        for request in requests {
+        let requests = self
+            .0
+            .session
+            .borrow_mut()
+            .remote
+            .as_mut()
+            .map(|remote| std::mem::take(&mut remote.outbox));
+        for request in requests.into_iter().flatten() {
             let (path, content_type, body) = match request {
                 RemoteRequest::Act(actions) => ("lab".to_owned(), "application/json", actions),
                 RemoteRequest::Line(node, line) => {
@@ -95,8 +107,8 @@ impl Store {
 
 /// The session that follows a cluster from its first message; a new one if the message is invalid.
 fn followed_session(text: &str, may_act: bool) -> Opened {
-    match Session::follow(text, may_act) {
-        Ok(session) => Opened::new(session, true, None),
+    match Remote::follow(text, may_act) {
+        Ok(followed) => Opened::new(followed, None, true, None),
         Err(error) => new_session(Some(Notice::CommandFailed(error))),
     }
 }

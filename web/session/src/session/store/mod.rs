@@ -1,11 +1,14 @@
 //! The store: the session behind commands and views, and the loop that drives it.
 
 mod address_bar;
+mod addresses;
 mod assignment;
 mod class;
 mod commands;
 mod exam;
 mod experiment;
+mod files;
+mod fragments;
 mod frames;
 mod handlers;
 mod hooks;
@@ -18,10 +21,10 @@ mod live;
 mod navigation;
 mod opening;
 mod plan;
-mod previous_runs;
 mod progress;
 mod run_copies;
 mod saving;
+mod shelf;
 mod switching_runs;
 // Natively, this crate is only compiled for its own tests and for those of the components.
 #[cfg(not(target_family = "wasm"))]
@@ -36,7 +39,7 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
 use glassraft_lessons::scene::Picture;
-use glassraft_run::{BranchId, StepKind};
+use glassraft_run::StepKind;
 use glassraft_share::link;
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
@@ -54,10 +57,12 @@ use super::exam::ExamState;
 use super::state::Session;
 use super::teach::class::ClassState;
 use super::teach::lecture::LectureState;
+use super::throttled_view::{throttled_view, window_start};
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
-use initial_state::{Opened, initial_session};
-use previous_runs::{Shelf, key_in_history};
+use fragments::RunLink;
+use initial_state::{Opened, initial_session, is_covered, recovered_own_run};
+use shelf::{KeptRun, Shelf};
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
 const THROTTLE_MS: f64 = 100.0;
@@ -96,50 +101,64 @@ struct Inner {
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
     class: RefCell<Option<Connection>>,
-    /// The number of the run in which a lesson was last left, and how many actions it had then.
-    left_lesson: Cell<Option<(u64, usize)>>,
+
     shelf: RefCell<Shelf>,
     /// The name under which `glassraft open` serves the backup that was opened last.
     served_file: RefCell<Option<String>>,
 }
 
-struct RunLink {
-    branch: BranchId,
-    actions: usize,
-    rewrites: u64,
-    /// The fragment of the link; `None` if the run has too many actions for one.
-    fragment: Option<String>,
-}
-
 impl Store {
     /// Restores the session of the startup state, or else opens the run of the address.
     pub fn open(startup: StartupState) -> Self {
-        let initial = initial_session(startup.session, startup.notice);
-        let store = Self::with_session(initial, startup.storage);
+        let mut own = startup.own_run.and_then(recovered_own_run);
+        let initial = match own.take_if(|_| is_covered()) {
+            Some(run) => Opened {
+                run,
+                notice: startup.notice,
+                speed: None,
+            },
+            None => initial_session(startup.session, startup.notice),
+        };
+        let store = Self::with_session(initial, own, startup.storage);
         store.resume_plan();
-        if store.is_guided(&store.view()) && store.view().page != PageView::Embedded {
-            let recovering = store.clone();
-            spawn_local(async move {
-                recovering.recover_own_run().await;
-            });
-        }
         store
     }
 
-    fn with_session(initial: Opened, storage: SessionStorage) -> Self {
-        let mut session = initial.session;
-        session.judge_task();
+    /// A store that shows a run. `own` is the user's own run, if that was set aside.
+    fn with_session(initial: Opened, own: Option<KeptRun>, storage: SessionStorage) -> Self {
+        let KeptRun {
+            key,
+            mut session,
+            screen,
+            id,
+            playing,
+            picture_choice,
+            ..
+        } = initial.run;
+        session.coursework.judge_task(&mut session.player);
+        if let Some(answers) = progress::noted_answers(key)
+            && session.finish_opening().is_ok()
+        {
+            session.coursework.resume_answers(answers);
+        }
         let autosave = Autosave::new(storage);
-        let key = initial.id.as_ref().and(key_in_history());
-        autosave.start_session(initial.id);
-        session.tell(initial.speed.unwrap_or_default(), initial.playing);
+        autosave.start_session(id);
+        let speed = initial.speed.unwrap_or_default();
+        session.player.tell(speed, playing);
         let mut view = View {
             page: PageView::split(&browser::fragment()).1,
+            came_from: if screen == Screen::OwnRun {
+                Screen::OwnRun
+            } else {
+                Screen::Learn
+            },
+            screen,
+            run_key: key,
             drawer: initial_state::first_drawer(&session),
-            playing: initial.playing,
-            speed: initial.speed.unwrap_or_default(),
+            playing,
+            speed,
             notice: initial.notice.map(Rc::new),
-            voice: initial_state::stored_voice(session.origin.start().system),
+            voice: initial_state::stored_voice(session.setup().system_kind()),
             theme: initial_state::stored_theme(),
             reduced_motion: browser::prefers_reduced_motion(),
             progress: Rc::new(stored_progress().unwrap_or_default()),
@@ -147,9 +166,13 @@ impl Store {
             ..first_view(&session)
         };
         view.picture_choice.choose_from(&browser::whole_fragment());
+        view.picture_choice = picture_choice.unwrap_or(view.picture_choice);
         update_picture(&mut view, &mut session);
-        if session.seen_by.is_some() {
-            view.throttled = Rc::new(session.throttled_view());
+        if session.player.seen_by.is_some() {
+            view.throttled = Rc::new(throttled_view(&session));
+        }
+        if view.page != PageView::Embedded {
+            progress::record_advances(&mut session, &mut view);
         }
         browser::set_root_attribute("data-theme", view.theme.name());
         let store = Self::new(
@@ -159,11 +182,16 @@ impl Store {
             autosave,
         );
         store.0.address_bar.accept();
-        store.shelf().current = key.unwrap_or_else(browser::random);
+        if let Some(run) = own.filter(|_| !store.has_own_run()) {
+            store.storage().set_aside(run.id.as_deref());
+            store.shelf().own = Some(run.key);
+            store.shelf().put(run);
+        }
         let mut opened = (*store.view()).clone();
-        store.open_cover(PageView::split(&browser::fragment()).0, &mut opened);
+        store.open_cover(&browser::whole_fragment(), &mut opened);
+        opened.has_former = store.shelf().previous().is_some();
+        store.note_run_in_history(&store.0.session.borrow(), &opened);
         store.0.view.replace(Rc::new(opened));
-        store.note_run_in_history(&store.0.session.borrow());
         store.listen_to_page();
         store.connect_class();
         store.schedule_frame();
@@ -171,6 +199,7 @@ impl Store {
     }
 
     fn new(session: Session, view: View, address_bar: AddressBar, autosave: Autosave) -> Self {
+        let shelf = RefCell::new(Shelf::new(view.run_key, view.screen.clone()));
         Self(Rc::new(Inner {
             session: RefCell::new(session),
             view: RefCell::new(Rc::new(view)),
@@ -186,8 +215,7 @@ impl Store {
             autosave,
             page_listeners: RefCell::default(),
             class: RefCell::default(),
-            left_lesson: Cell::default(),
-            shelf: RefCell::default(),
+            shelf,
             served_file: RefCell::default(),
         }))
     }
@@ -233,17 +261,23 @@ impl Store {
     /// Judges the task, records the student's progress, and pauses the run if it has arrived. Returns whether the throttled
     /// part of the view has to show the result at once.
     fn settle(&self, view: &mut View) -> bool {
-        let mut session = self.0.session.borrow_mut();
+        let session = &mut *self.0.session.borrow_mut();
         session.start_newcomer();
-        session.drop_stale_futures();
-        session.judge_task();
-        let mut advances = session.coursework.take_advances();
-        advances.extend(session.take_changed_work(&view.progress));
-        let has_advanced = !advances.is_empty();
-        progress::record_advances(advances, &session.coursework, view);
-        let has_arrived = session.playback.wait_mut().take_pause_request();
+        session.futures.drop_if_stale(&session.player);
+        session.coursework.judge_task(&mut session.player);
+        let has_advanced = progress::record_advances(session, view);
+        // A run stays on the screen if its lesson or its task cannot be opened.
+        if matches!(view.screen, Screen::Lesson | Screen::Task)
+            && !session.coursework.has_lesson()
+            && session.coursework.task().is_none()
+        {
+            view.screen = Screen::Example(Rc::new(fragments::way_back(view)));
+            self.shelf().owner = view.screen.clone();
+        }
+        let is_held = session.player.playback.take_hold();
+        let has_arrived = session.player.playback.wait_mut().take_pause_request() || is_held;
         view.playing &= !has_arrived;
-
+        view.is_held = (view.is_held || is_held) && !view.playing;
         has_advanced || has_arrived
     }
 
@@ -251,8 +285,7 @@ impl Store {
     fn refresh(&self, view: &mut View, renews_throttled: bool) {
         let mut session = self.0.session.borrow_mut();
         update(view, &mut session, renews_throttled);
-        let former = self.shelf().former;
-        view.has_former = self.shelf().get(former).is_some();
+        view.has_former = self.shelf().previous().is_some();
         if renews_throttled {
             view.follow_talk();
             self.remember_plan(view);
@@ -345,13 +378,19 @@ impl Store {
 
 /// The view of a session that is not played.
 fn first_view(session: &Session) -> View {
-    let throttled = Rc::new(session.throttled_view());
+    let throttled = Rc::new(throttled_view(session));
     View {
         page: PageView::default(),
         picture: Picture::default(),
         picture_choice: PictureChoice::default(),
-        screen: Screen::Run,
-        came_from: Screen::Run,
+        screen: if session.coursework.has_lesson() {
+            Screen::Lesson
+        } else if session.coursework.task().is_some() {
+            Screen::Task
+        } else {
+            Screen::OwnRun
+        },
+        came_from: Screen::OwnRun,
         lecture: LectureState::default(),
         class: ClassState::default(),
         exam: ExamState::default(),
@@ -361,22 +400,25 @@ fn first_view(session: &Session) -> View {
         drawer: None,
         shows_all: false,
         steps_through: false,
+        takes_single_steps: false,
         inspection: None,
         has_former: false,
         fresh_run: None,
-        start: session.origin.start(),
+        start: session.player.origin.start(),
         setup: Rc::new(session.setup().clone()),
         runs: 0,
+        run_key: 0,
         playing: false,
+        is_held: false,
         speed: Speed::default(),
         step_kind: StepKind::Change,
-        live: session.playback.is_live(),
+        live: session.player.playback.is_live(),
         busy: session.is_busy(),
         now: throttled.now,
-        end: session.visible_end(),
-        window_start: session.window_start(),
+        end: session.player.visible_end(),
+        window_start: window_start(&session.player),
         frame: throttled.frame.clone(),
-        replies: Rc::clone(&session.playback.picture().replies),
+        replies: Rc::clone(&session.player.playback.picture().replies),
         entries: Rc::default(),
         input_reader: None,
         files: Rc::default(),
@@ -394,9 +436,9 @@ fn first_view(session: &Session) -> View {
 
 /// Updates what the view shows of the session.
 fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
-    session.finish_undo_step();
+    session.undo.finish_step(&session.player);
     session.coursework.follow_language();
-    if let Some(notice) = session.notice.take() {
+    if let Some(notice) = session.player.notice.take() {
         view.notice = Some(Rc::new(notice));
     }
     // A lesson can play the same faults in another setup.
@@ -405,43 +447,48 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     }
     update_picture(view, session);
     let has_new_caption = update_caption(view, session);
-    view.live = session.playback.is_live();
+    view.live = session.player.playback.is_live();
     view.busy = session.is_busy();
-    view.now = session.playback.now();
-    view.end = session.visible_end();
-    view.window_start = session.window_start();
-    view.frame = session.playback.frame().clone();
-    view.replies = Rc::clone(&session.playback.picture().replies);
+    view.now = session.player.playback.now();
+    view.end = session.player.visible_end();
+    view.window_start = window_start(&session.player);
+    view.frame = session.player.playback.frame().clone();
+    view.replies = Rc::clone(&session.player.playback.picture().replies);
     if !is_same(session.entries(), &view.entries) {
         view.entries = Rc::new(session.entries().cloned().collect());
     }
-    view.input_reader = session.console.entry_reading_input();
-    if renew_throttled || has_new_caption || session.seen_by != view.seen_by() {
+    view.input_reader = session.player.console.entry_reading_input();
+    if renew_throttled || has_new_caption || session.player.seen_by != view.seen_by() {
         let files = session
             .files()
             .iter()
             .map(|(name, bytes)| (name.to_owned(), bytes.len()));
         view.files = Rc::new(files.collect());
-        let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
+        let throttled = reuse_unchanged(throttled_view(session), &view.throttled);
         view.throttled = Rc::new(throttled);
     }
-    view.close_outdated_answer(session);
+    view.close_outdated_answer(&session.player);
 }
 
 /// Returns whether another phase or outcome is told than the view has, which has to appear together with its picture.
 fn update_caption(view: &View, session: &mut Session) -> bool {
     // A command can let time pass while the run is paused.
-    let has_begun = session.playback.now() != view.now || session.playback.told().phase.is_some();
-    let is_moving = view.playing || session.needs_time() && has_begun;
-    session.voice = view.voice;
-    session.tell(view.speed, is_moving);
-    if session.stepping.is_gliding() || view.report().is_some() {
+    let has_begun =
+        session.player.playback.now() != view.now || session.player.playback.told().phase.is_some();
+    let is_moving = view.playing || session.player.needs_time() && has_begun;
+    session.player.voice = view.voice;
+    session.player.is_presented = view.page == PageView::Presenting;
+    session.player.tell(view.speed, is_moving);
+    if session.player.playback.is_gliding() || view.report().is_some() {
         return false;
     }
-    session.playback.notice_quiet(view.setup.system_kind());
-    let told = session.playback.told();
+    session
+        .player
+        .playback
+        .notice_quiet(view.setup.system_kind());
+    let told = session.player.playback.told();
     let known = &view.throttled.insight;
-    session.seen_by.is_none()
+    session.player.seen_by.is_none()
         && (told.phase.as_ref().map(Rc::as_ptr) != known.phase.as_ref().map(Rc::as_ptr)
             || told.outcome != known.outcome
             || told.coming != known.coming)
@@ -449,21 +496,18 @@ fn update_caption(view: &View, session: &mut Session) -> bool {
 
 fn update_picture(view: &mut View, session: &mut Session) {
     view.picture_choice.follow(session.coursework.picture());
-    // The members of a real cluster report neither logs nor messages.
-    let is_real = session
-        .remote
-        .as_ref()
-        .is_some_and(|remote| remote.report.is_some());
+
+    let is_real = session.is_real();
     view.picture_choice
         .follow_observer(session.coursework.observer());
     let seen_by = view
         .picture_choice
         .observer(view.setup.system_kind())
-        .filter(|node| !is_real && session.playback.frame().node(*node).is_some());
+        .filter(|node| !is_real && session.player.playback.frame().node(*node).is_some());
     // The drawer closes when the view narrows to one node's knowledge, because the console and the tools reveal the whole cluster.
     view.drawer
-        .take_if(|_| seen_by.is_some() && session.seen_by.is_none());
-    session.seen_by = seen_by;
+        .take_if(|_| seen_by.is_some() && session.player.seen_by.is_none());
+    session.player.seen_by = seen_by;
     view.picture = if is_real {
         Picture::Cluster
     } else {

@@ -3,13 +3,11 @@
 use std::mem::{Discriminant, discriminant};
 
 use crate::browser;
-use crate::model::{Destination, Mistake, Notice, PageView, Plan, Screen};
-use crate::session::state::Session;
+use crate::model::{Destination, Mistake, PageView, Screen};
 use crate::session::view::View;
 
 use super::Store;
-use super::initial_state::fresh_session;
-use super::previous_runs::RunKey;
+use super::shelf::RunKey;
 
 /// What has an entry of its own in the history.
 #[derive(PartialEq)]
@@ -20,29 +18,32 @@ pub(super) enum Visit {
     Screen(Discriminant<Screen>, Option<Mistake>),
 }
 
-impl Store {
-    pub(super) fn visit(&self, view: &View) -> Visit {
-        let is_trial = matches!(view.screen, Screen::Trial(_));
-        if view.lecture.plan().is_some() && view.page == PageView::Presenting && !is_trial {
-            Visit::Lecture
-        } else if !view.screen.shows_run() || !self.query(Session::is_guided) {
-            Visit::Screen(discriminant(&view.screen), view.shown_change())
-        } else if view.question().is_some() {
-            Visit::Quiz
-        } else {
-            Visit::Lesson(self.shelf().current)
+impl Visit {
+    pub(super) fn of(view: &View) -> Self {
+        match view.screen {
+            Screen::Trial(_) => Self::Screen(discriminant(&view.screen), None),
+            _ if view.lecture.plan().is_some() && view.page == PageView::Presenting => {
+                Self::Lecture
+            }
+            Screen::Lesson if view.question().is_some() => Self::Quiz,
+            Screen::Lesson | Screen::Task => Self::Lesson(view.run_key),
+            _ if view.screen.is_generated() => Self::Lesson(view.run_key),
+            _ => Self::Screen(discriminant(&view.screen), view.shown_change()),
         }
     }
+}
 
+impl Store {
     pub(super) fn go(&self, destination: Destination, view: &mut View) {
         view.leave_presentation();
         let screen = match destination {
             Destination::Cluster => {
                 self.return_to_own_run(view);
-                if self.is_guided(view) {
+                if !self.has_own_run() {
                     reconnect();
                 }
-                Screen::Run
+                view.lecture.close_prompt();
+                return self.uncover_run(view);
             }
             Destination::Learn => Screen::Learn,
             Destination::Exam => Screen::Exam,
@@ -51,67 +52,66 @@ impl Store {
         self.show_screen(screen, view);
     }
 
+    /// Shows a screen without a run of its own. The open run waits behind it, unless the user is done with that run.
     pub(super) fn show_screen(&self, screen: Screen, view: &mut View) {
-        let is_destination =
-            |shown: &Screen| matches!(shown, Screen::Learn | Screen::Exam | Screen::Teach);
-        if matches!(view.screen, Screen::Run | Screen::Changes | Screen::Trace)
-            || is_destination(&view.screen)
-        {
-            view.came_from = view.screen.clone();
-        }
         let covered = self.shelf().covered;
-        if is_destination(&screen) || view.screen.is_lesson() && !self.return_to(covered, view) {
+        let came_from = view.screen.is_generated().then(|| view.came_from.clone());
+        if matches!(screen, Screen::Learn | Screen::Exam | Screen::Teach)
+            || view.screen.is_generated() && !self.return_to(covered, view)
+        {
             self.return_to_own_run(view);
         }
         view.exam.prepare_for(&screen);
         view.lecture.close_prompt();
-        view.screen = screen;
+        self.set_screen(screen, view);
+        if let Some(earlier) = came_from {
+            view.came_from = earlier;
+        }
     }
 
     pub(super) fn show_page(&self, page: PageView, view: &mut View) {
         // A slide has no run of its own to go on with.
-        if view.followed_plan().is_some_and(Plan::is_at_slide) {
+        if view.screen == Screen::Slide {
             self.return_to_own_run(view);
         }
+        // A class that has seen the verdict can no longer be asked for it.
+        view.exam.cover_verdict(page == PageView::Presenting);
         view.lecture.close_prompt();
+        view.playing |= view.is_held;
         view.page = page;
     }
 
+    /// Leaves the screen for the one from which the user came.
     pub(super) fn close_screen(&self, view: &mut View) {
         view.leave_presentation();
-        let is_from_run = view.came_from == Screen::Run;
-        let screen = match view.screen {
+        let is_from_run = view.came_from.shows_run();
+        let screen = match view.screen.clone() {
+            Screen::Example(back) => {
+                let came_from = view.came_from.clone();
+                self.return_to_own_run(view);
+                if !back
+                    .fragment
+                    .as_ref()
+                    .is_some_and(|fragment| self.open_cover(fragment, view))
+                {
+                    return self.go(back.destination, view);
+                }
+                view.came_from = came_from;
+                return;
+            }
+            Screen::Lesson | Screen::Task | Screen::Slide => {
+                return self.go(view.came_from.destination(), view);
+            }
             Screen::Assignment(_) | Screen::Experiment(_) if is_from_run => Screen::Learn,
             Screen::Explore(_) | Screen::Practice(_) | Screen::Timing(_) if is_from_run => {
                 Screen::Exam
             }
             Screen::Changes if view.came_from == Screen::Changes => Screen::Exam,
-            Screen::Trace if view.came_from == Screen::Trace => Screen::Run,
+            Screen::Trace if view.came_from == Screen::Trace => return self.uncover_run(view),
+            _ if is_from_run => return self.uncover_run(view),
             _ => view.came_from.clone(),
         };
         self.show_screen(screen, view);
-    }
-
-    /// Ends any lesson or task. A user who came by a link to it gets a new run, unless a process has the cluster.
-    fn return_to_own_run(&self, view: &mut View) {
-        let own = self.shelf().own;
-        if self.is_guided(view) && !self.return_to(own, view) {
-            if browser::is_served_live() {
-                view.end_quiz();
-            } else {
-                self.replace_session(fresh_session(), None, view);
-            }
-        }
-    }
-
-    /// Makes the run of a lesson or a task the user's own. It gets a new key, so that *Back* opens the lesson again.
-    pub(super) fn take_over_run(&self, view: &mut View) {
-        let actions = self.query(|session| session.recording().actions.len());
-        self.0.left_lesson.set(Some((view.runs, actions)));
-        let mut shelf = self.shelf();
-        shelf.current = browser::random();
-        let replaced = shelf.get(shelf.former).filter(|run| run.id.is_some());
-        view.notice = replaced.map(|_| Notice::RunReplaced.into());
     }
 }
 

@@ -8,9 +8,11 @@ use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView, Speed};
+use crate::session::cluster::player::Player;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::learn::lesson_view::LessonView;
 use crate::session::shared::video::{self, AHEAD_US, Shot, Video};
-use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::words::lecture_parts::Staging;
@@ -38,7 +40,7 @@ impl RunCopies {
                 .map(|scene| scene.source.clone());
             (
                 session.recording().clone(),
-                session.playback.shown(),
+                session.player.playback.shown(),
                 source,
             )
         });
@@ -46,14 +48,14 @@ impl RunCopies {
             events: u64::MAX,
             at: shown.at + AHEAD_US,
         };
-        let mut copy = Session::open(recording, Some(end))?;
+        let mut copy = Session::from(Player::open(recording, Some(end), false)?);
         if !finish(&mut copy, is_wanted).await? {
             return Ok(None);
         }
         let mut videos = video::of_run(copy.run(), shown);
         let mut lesson = None;
         if let Some(source) = source {
-            let mut scene = Session::open_lesson(source, LessonOpening::Start)?;
+            let mut scene = Session::from(Coursework::open_lesson(source, LessonOpening::Start)?);
             if !finish(&mut scene, is_wanted).await? {
                 return Ok(None);
             }
@@ -78,7 +80,10 @@ impl RunCopies {
 
     /// The video of a part of a lecture.
     pub fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
-        let mut scene = Session::open_lesson(staging.lesson, LessonOpening::Start)?;
+        let mut scene = Session::from(Coursework::open_lesson(
+            staging.lesson,
+            LessonOpening::Start,
+        )?);
         scene.finish_opening()?;
         let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
         let store = projected(scene, page, None);
@@ -105,19 +110,25 @@ impl RunCopies {
         let mut view = (*store.view()).clone();
         let session = &mut *store.0.session.borrow_mut();
         if let Some(pause) = shot.pause {
-            session.show_pause_at(pause)?;
+            session
+                .coursework
+                .show_pause_at(pause, &mut session.player)?;
         }
-        let run = session.branches.run();
-        session.playback.show_with_replies(run, shot.moment());
+        let run = session.player.branches.run();
+        session
+            .player
+            .playback
+            .show_with_replies(run, shot.moment());
         // The lesson does not override a view that was chosen for all its pictures.
         view.picture_choice.forget_lesson();
         // A run with simulated clients is not captioned by its phases, which skip most of their writes and so may miss the video's subject.
-        if is_film && shot.text.is_none() && session.playback.frame().workload.clients == 0 {
-            let directions = session.directions();
+        if is_film && shot.text.is_none() && session.player.playback.frame().workload.clients == 0 {
+            let directions = session.player.directions();
             session
+                .player
                 .playback
-                .look_ahead(&session.branches, &directions, || false);
-            session.tell(Speed::default(), true);
+                .look_ahead(&session.player.branches, &directions, || false);
+            session.player.tell(Speed::default(), true);
         }
         update(&mut view, session, true);
         *store.0.view.borrow_mut() = Rc::new(view);

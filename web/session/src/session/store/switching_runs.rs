@@ -1,177 +1,221 @@
 //! Exchanging the run for another, and returning to it.
+//!
+//! Each run belongs to a screen. A new one takes the place of the user's own run only if it belongs to [`Screen::OwnRun`], which is
+//! so only if the user has started it there or opened it. *Previous run* then undoes that.
 
 use std::cell::RefMut;
-
-use glassraft_lessons::scene::SceneSource;
+use std::mem::replace;
+use std::rc::Rc;
 
 use crate::browser;
-use crate::model::{CommandError, Notice, PageView, PictureChoice, Screen, SessionToOpen};
-use crate::session::shared::work::LessonOpening;
-use crate::session::state::Session;
+use crate::model::{Notice, PageView, Screen};
+use crate::session::cluster::player::Player;
+use crate::session::learn::coursework::Coursework;
 use crate::session::view::View;
+use crate::storage::OwnRunNote;
 
 use super::Store;
-use super::initial_state::{first_drawer, open_fragment, stored_voice};
-use super::previous_runs::{KeptRun, RunKey, Shelf};
-
-/// Where the tab notes how to find the user's run, so that it survives a reload during a lesson.
-const OWN_RUN_KEY: &str = "glassraft.own-run";
+use super::fragments::way_back;
+use super::initial_state::{first_drawer, fresh_player, stored_voice};
+use super::progress::record_advances;
+use super::shelf::{KeptRun, RunKey, Shelf};
 
 impl Store {
     pub(super) fn shelf(&self) -> RefMut<'_, Shelf> {
         self.0.shelf.borrow_mut()
     }
 
-    /// Whether the run belongs to a lesson, a task, a lecture or an experiment rather than to the user.
-    pub(super) fn is_guided(&self, view: &View) -> bool {
-        let plan = view.lecture.plan();
-        self.query(Session::is_guided)
-            || matches!(view.screen, Screen::Trial(_))
-            || plan.is_some_and(|open| open.run == Some(view.runs))
+    /// Whether the open run is the user's own, even if another screen covers it.
+    pub(super) fn has_own_run(&self) -> bool {
+        self.shelf().owner == Screen::OwnRun
     }
 
-    /// Sets the current session aside, and shows another one. That is saved under `id`, or under a new id.
-    pub(super) fn replace_session(&self, session: Session, id: Option<String>, view: &mut View) {
-        self.save_now();
-        let mut shelf = self.shelf();
-        let key = shelf.current;
-        let saved_as = self.0.autosave.own_id();
-        if !self.is_guided(view) {
-            shelf.own = Some(key);
-            // A run that no component has shown, such as the one before a linked lecture, is not the user's.
-            if view.page != PageView::Embedded
-                && self.query(Session::is_kept)
-                && !self.0.listeners.borrow().is_empty()
-            {
-                let link = self
-                    .query(|own| self.moment_fragment(own))
-                    .unwrap_or_default();
-                let prepared = view.throttled.prepared;
-                let name = saved_as.as_deref().unwrap_or_default();
-                browser::store_in_tab(OWN_RUN_KEY, &format!("{key} {prepared} {name} {link}"));
+    /// Changes the screen. While the user's own run is out of sight, the tab notes where to find it after a reload.
+    pub(super) fn set_screen(&self, screen: Screen, view: &mut View) {
+        if view.page != PageView::Embedded {
+            if screen == Screen::OwnRun {
+                OwnRunNote::write(None);
+            } else if view.screen == Screen::OwnRun {
+                self.save_now();
+                OwnRunNote::write(self.own_run_note(view).as_ref());
             }
         }
-        shelf.current = browser::random();
-        shelf.covered = view.is_covered().then_some(key);
-        self.0.autosave.start_session(id);
-        view.start = session.origin.start();
-        view.setup = session.setup().clone().into();
-        view.voice = stored_voice(view.start.system);
-        view.drawer = first_drawer(&session);
-        shelf.put(KeptRun {
-            key,
-            session: self.0.session.replace(session),
-            id: saved_as,
+        let left = replace(&mut view.screen, screen);
+        let leads_back = left.shows_run() && !left.is_generated() && !view.screen.shows_run();
+        if leads_back
+            || matches!(
+                left,
+                Screen::OwnRun
+                    | Screen::Learn
+                    | Screen::Exam
+                    | Screen::Teach
+                    | Screen::Changes
+                    | Screen::Trace
+            )
+        {
+            view.came_from = left;
+        }
+    }
+
+    fn own_run_note(&self, view: &View) -> Option<OwnRunNote> {
+        let session = self.0.session.borrow();
+        session.is_kept().then(|| OwnRunNote {
+            key: self.shelf().current,
+            id: self.0.autosave.own_id(),
+            link: view.address_of(
+                &self.moment_fragment(&session).unwrap_or_default(),
+                PageView::Full,
+            ),
+            prepared: session.player.origin.prepared() as u64,
             playing: view.playing,
-            picture_choice: view.picture_choice,
-            screen: Some(view.screen.clone())
-                .filter(Screen::is_lesson)
-                .unwrap_or(Screen::Run),
+        })
+    }
+
+    /// Sets the open run aside, and shows another one on its screen.
+    pub(super) fn show_run(&self, next: KeptRun, view: &mut View) {
+        record_advances(&mut self.0.session.borrow_mut(), view);
+        self.save_now();
+        let was_covered = view.is_covered();
+        let is_fresh = view.screen == Screen::OwnRun && view.is_fresh();
+        self.set_screen(next.screen.clone(), view);
+        view.start = next.session.player.origin.start();
+        view.setup = next.session.setup().clone().into();
+        view.voice = stored_voice(view.start.system);
+        view.drawer = first_drawer(&next.session);
+        let mut shelf = self.shelf();
+        let left = KeptRun {
+            key: replace(&mut shelf.current, next.key),
+            session: self.0.session.replace(next.session),
+            screen: replace(&mut shelf.owner, next.screen),
+            id: self.0.autosave.own_id(),
+            playing: view.playing || view.is_held,
+            picture_choice: Some(view.picture_choice),
             quiz: view.question().and(view.quiz.clone()),
-        });
+            draft: view.draft().clone(),
+        };
+        if shelf.owner == Screen::OwnRun && shelf.own != Some(next.key) {
+            let replaced = shelf.own.replace(next.key);
+            // After several clean starts in a row, *Previous run* still leads to the run before the first.
+            if !is_fresh || shelf.replaced == Some(next.key) {
+                shelf.replaced = replaced;
+            }
+        }
+        shelf.covered = was_covered.then_some(left.key);
+        shelf.put(left);
+        self.0
+            .autosave
+            .storage()
+            .set_aside(shelf.get(shelf.own).and_then(|own| own.id.as_deref()));
+        self.0.autosave.start_session(next.id);
         *self.0.linked.borrow_mut() = None;
         view.end_quiz();
+        view.quiz = next.quiz.or(view.quiz.take());
         view.runs += 1;
-        view.lecture.forget_run();
-        view.screen = Screen::Run;
-        view.playing = true;
+        view.run_key = next.key;
+        view.lecture.change_run(next.draft);
+        view.playing = next.playing;
+        view.is_held = false;
         view.steps_through = false;
+        view.takes_single_steps = false;
         view.notice = None;
         view.inspection = None;
-        view.picture_choice.forget_lesson();
+        match next.picture_choice {
+            Some(choice) => view.picture_choice = choice,
+            None => view.picture_choice.forget_lesson(),
+        }
     }
 
-    /// Sets the current session aside and shows a new one, after which *Previous run* brings the current one back.
-    pub(super) fn keep_and_replace(&self, session: Session, view: &mut View) {
-        let key = self.shelf().current;
-        self.shelf().former = Some(key);
-        self.replace_session(session, None, view);
+    /// Shows a run that the user has opened, with a notice if it takes the place of an own run that they have changed.
+    pub(super) fn show_opened_run(&self, opened: KeptRun, view: &mut View) {
+        if opened.screen != Screen::OwnRun {
+            self.shelf().former = None;
+            self.show_run(opened, view);
+            view.picture_choice.choose(None);
+            return;
+        }
+        self.show_run(opened, view);
+        let shelf = self.shelf();
+        let replaced = shelf
+            .get(shelf.replaced)
+            .filter(|run| !run.session.player.is_unchanged());
+        view.notice = replaced.map(|_| Notice::RunReplaced.into());
     }
 
-    /// Starts a run, says so and offers the way back. After several in a row, that still leads to the run before the first.
-    pub(super) fn start_announced(&self, session: Session, view: &mut View) {
-        if view.is_fresh() {
-            self.replace_session(session, None, view);
+    /// Shows a lesson or a task on this screen, in the view that it chooses.
+    pub(super) fn show_coursework(
+        &self,
+        opened: (Coursework, Player),
+        screen: Screen,
+        view: &mut View,
+    ) {
+        self.show_opened_run(KeptRun::new(opened, screen), view);
+    }
+
+    /// Shows a run as an example that leads back to the present screen.
+    pub(super) fn show_example(&self, player: Player, view: &mut View) {
+        self.show_opened_run(
+            KeptRun::new(player, Screen::Example(Rc::new(way_back(view)))),
+            view,
+        );
+    }
+
+    /// Starts a run, says so and offers the way back. It is the user's own only if that is what it replaces on the screen.
+    pub(super) fn start_announced(&self, player: Player, view: &mut View) {
+        if view.screen == Screen::OwnRun {
+            self.show_run(KeptRun::new(player, Screen::OwnRun), view);
         } else {
-            self.keep_and_replace(session, view);
+            let former = if view.is_fresh() {
+                self.shelf().former
+            } else {
+                view.screen.shows_run().then_some(view.run_key)
+            };
+            self.shelf().former = former;
+            self.show_run(
+                KeptRun::new(player, Screen::Example(Rc::new(way_back(view)))),
+                view,
+            );
         }
         view.fresh_run = Some(view.runs);
-        view.notice = Some(Notice::RunStarted.into());
+        view.notice = (view.screen == Screen::OwnRun).then(|| Notice::RunStarted.into());
     }
 
     /// Shows a run as the user left it. Returns whether it is still there.
     pub(super) fn return_to(&self, key: Option<RunKey>, view: &mut View) -> bool {
         if key == Some(self.shelf().current) {
-            if !view.screen.shows_run() {
-                view.screen = Screen::Run;
-            }
+            self.uncover_run(view);
             return true;
         }
-        let Some(run) = self.shelf().take(|run| Some(run.key) == key) else {
-            return false;
-        };
-        self.replace_session(run.session, run.id, view);
-        self.shelf().current = run.key;
-        view.playing = run.playing;
-        view.picture_choice = run.picture_choice;
-        view.screen = run.screen;
-        view.quiz = run.quiz.or(view.quiz.take());
-        true
+        let kept = self.shelf().take(|run| Some(run.key) == key);
+        kept.map(|run| self.show_run(run, view)).is_some()
     }
 
-    /// Opens a lesson or a task. After several of them in a row, the previous run is still the one before the first.
-    pub(super) fn open_guided(&self, session: Session, view: &mut View) {
-        let run = &view.throttled;
-        let is_left_over = self.0.left_lesson.get() == Some((view.runs, run.actions));
-        let is_changed = run.actions > run.prepared || run.branches.len() > 1;
-        if self.is_guided(view) || is_left_over || view.has_former && !is_changed {
-            self.replace_session(session, None, view);
-        } else {
-            self.keep_and_replace(session, view);
+    /// Shows the open run again, if another screen covers it.
+    pub(super) fn uncover_run(&self, view: &mut View) {
+        if !view.screen.shows_run() {
+            let owner = self.shelf().owner.clone();
+            self.set_screen(owner, view);
         }
-        view.picture_choice.choose(None);
     }
 
-    /// Opens a generated lesson as the screen that leads back to its table, rule or question.
-    pub(super) fn open_lesson_as(
-        &self,
-        lesson: String,
-        screen: Screen,
-        opening: LessonOpening,
-        view: &mut View,
-    ) -> Result<(), CommandError> {
-        let session = Session::open_lesson(SceneSource::Text(lesson), opening)?;
-        self.replace_session(session, None, view);
-        view.picture_choice.choose(None);
-        view.screen = screen;
-        Ok(())
+    /// Shows the user's own run. A user who came by a link to something else gets a new one, unless a process has the cluster.
+    pub(super) fn return_to_own_run(&self, view: &mut View) {
+        let own = self.shelf().own;
+        if self.has_own_run() || self.return_to(own, view) {
+            return;
+        }
+        if browser::is_served_live() {
+            view.end_quiz();
+        } else {
+            self.show_run(KeptRun::new(fresh_player(), Screen::OwnRun), view);
+        }
     }
 
-    /// Restores the run that the user had before a reload, and sets it aside so that they can return to it.
-    pub(super) async fn recover_own_run(&self) -> Option<()> {
-        let stored = browser::stored_in_tab(OWN_RUN_KEY)?;
-        let mut parts = stored.split(' ');
-        let key = parts.next()?.parse().ok()?;
-        let prepared = parts.next()?.parse().ok()?;
-        let id = parts.next()?;
-        let link = parts.next()?;
-        let mut session = match self.storage().read(id).await {
-            Ok(saved) => Session::restore(&SessionToOpen::from(saved)).ok()?,
-            Err(_) => open_fragment(link).ok()?.session,
-        };
-        session.origin.hand_over_after(prepared);
-        let mut shelf = self.shelf();
-        shelf.own = Some(key);
-        shelf.former = Some(key);
-        shelf.put(KeptRun {
-            key,
-            session,
-            id: (!id.is_empty()).then(|| id.to_owned()),
-            playing: false,
-            picture_choice: PictureChoice::default(),
-            screen: Screen::Run,
-            quiz: None,
-        });
-        Some(())
+    /// Exchanges the run with the one that *Previous run* brings back.
+    pub(super) fn swap_runs(&self, view: &mut View) {
+        let previous = self.shelf().previous();
+        self.shelf().former = Some(view.run_key);
+        if self.return_to(previous, view) {
+            view.playing = false;
+        }
     }
 }

@@ -7,15 +7,20 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_lessons::task::TaskSource;
-use glassraft_run::{Branches, Run};
+use glassraft_run::Run;
 use glassraft_share::RunStart;
 use glassraft_world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Speed};
 use crate::session::cluster::captions::narration::narrate;
+use crate::session::cluster::first_run::fresh;
+use crate::session::cluster::player::Player;
+use crate::session::cluster::time::playback::Playback;
+use crate::session::cluster::what_happens_if::skip_to_outcome;
 use crate::session::cluster::why_state::WhyCommand;
-use crate::session::shared::work::LessonOpening;
-use crate::session::state::{FIRST_BRANCH, Session};
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
+use crate::session::state::Session;
 use crate::texts::Voice;
 use crate::words::systems::{first_key, write_line};
 
@@ -24,15 +29,7 @@ use super::{Store, update};
 impl Store {
     /// A store of a finished run.
     pub fn still(run: Run) -> Self {
-        let setup = run.setup().clone();
-        let start = RunStart {
-            nodes: setup.nodes,
-            seed: run.recording().seed,
-            system: setup.system_kind(),
-        };
-        let mut session = Session::new(start, setup).expect("a run has a valid setup");
-        session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));
-        Self::detached(session)
+        Self::detached(Player::of(run).into())
     }
 
     /// The first screen after a click on *Step through a write*, which writes emma.
@@ -42,8 +39,8 @@ impl Store {
             seed,
             system,
         };
-        let fresh = start.setup().and_then(|setup| Session::fresh(start, setup));
-        let store = Self::detached(fresh.expect("the setup is valid"));
+        let player = start.setup().and_then(|setup| fresh(setup, seed));
+        let store = Self::detached(player.expect("the setup is valid").into());
         let line = write_line(system, first_key(system), "emma", false);
         store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
         store
@@ -61,22 +58,22 @@ impl Store {
     /// Takes a step of the default size.
     pub fn step_still(&self, is_forward: bool) {
         let step = if is_forward {
-            Session::step
+            Player::step
         } else {
-            Session::step_back
+            Player::step_back
         };
         let by = self.view().step_by();
         self.show(|session| {
-            step(session, by)?;
+            step(&mut session.player, by)?;
             finish(session)?;
-            session.finish_glide()
+            session.player.take_step(Playback::finish_glide)
         });
     }
 
     /// Skips to the outcome.
     pub fn skip_still(&self) {
         self.show(|session| {
-            session.skip_to_outcome();
+            skip_to_outcome(&mut session.player, &session.undo);
             Ok(())
         });
     }
@@ -84,7 +81,7 @@ impl Store {
     /// Goes to the next phase.
     pub fn skip_phase_still(&self) {
         let speed = self.view().speed;
-        self.show(|session| session.skip_phase(speed));
+        self.show(|session| session.player.skip_phase(speed));
     }
 
     /// Plays one animation frame of this length.
@@ -107,8 +104,9 @@ impl Store {
 
     /// A store of a lesson that was played to its end, at its first pause.
     pub fn still_lesson(source: SceneSource) -> Self {
-        let mut session =
-            Session::open_lesson(source, LessonOpening::Start).expect("the lesson is valid");
+        let mut session = Session::from(
+            Coursework::open_lesson(source, LessonOpening::Start).expect("the lesson is valid"),
+        );
         finish(&mut session).expect("the lesson holds");
         let store = Self::detached(session);
         store.show_still_pause(0);
@@ -123,7 +121,7 @@ impl Store {
     /// Asks why, or closes the answer.
     pub fn why_still(&self, command: WhyCommand) {
         self.adjust(|view| {
-            let asked = self.query(|session| view.ask_why(command, session));
+            let asked = self.query(|session| view.ask_why(command, &session.player));
             asked.expect("the subject is known");
             view.why.continue_forecast(|| false);
         });
@@ -132,14 +130,23 @@ impl Store {
 
     /// A store of a task that was just opened.
     pub fn still_task(source: TaskSource) -> Self {
-        let store = Self::detached(Session::open_task(source.into()).expect("the task is valid"));
+        let store = Self::detached(
+            Coursework::open_task(source.into())
+                .expect("the task is valid")
+                .into(),
+        );
         store.show(|_| Ok(()));
         store
     }
 
     /// Shows a pause of the lesson, in the view that the lesson has chosen for it.
     pub fn show_still_pause(&self, pause: usize) {
-        self.show(|session| session.show_pause_at(pause).and_then(|()| finish(session)));
+        self.show(|session| {
+            session
+                .coursework
+                .show_pause_at(pause, &mut session.player)
+                .and_then(|()| finish(session))
+        });
     }
 
     /// The sentences of the run, each with its event.
@@ -159,12 +166,12 @@ impl Store {
 
     /// Shows the moment after this many events.
     pub fn show_still(&self, events: u64) {
-        self.show(|session| session.go_to(events));
+        self.show(|session| session.player.go_to(events));
     }
 
     /// Shows the moment at a time, between two events or after the last one.
     pub fn show_time(&self, at: Micros) {
-        self.show(|session| session.seek(at));
+        self.show(|session| session.player.seek(at));
     }
 
     /// Shows the same moment in a voice.

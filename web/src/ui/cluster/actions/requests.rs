@@ -15,11 +15,11 @@ use crate::words::systems::first_key;
 pub(crate) const OPEN_FORM: SessionCommand =
     SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::Request)));
 
-/// Opens the client's form for a node, and perhaps for a key.
-pub(crate) fn open_form(store: &Store, node: NodeId, key: Option<&str>) {
+/// Opens the client's form for a node.
+pub(crate) fn open_form(store: &Store, node: NodeId) {
     let mut draft = store.view().draft().clone();
     draft.node = Some(node);
-    draft.key = key.map(str::to_owned).or(draft.key);
+
     store.send(FormCommand::Edit(draft).into());
     store.send(OPEN_FORM);
 }

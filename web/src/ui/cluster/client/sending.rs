@@ -2,7 +2,7 @@
 
 use crate::browser;
 use crate::model::{Draft, Notice};
-use crate::session::{FormCommand, LectureCommand, SessionCommand, Store, WhyCommand};
+use crate::session::{FormCommand, LectureCommand, SessionCommand, Store};
 use crate::ui::cluster::actions::{OPEN_FORM, Proposal, asked, recipient};
 use crate::words::ask::{Asked, KeyRequest};
 
@@ -44,11 +44,10 @@ impl Request {
     }
 }
 
-/// Drops what has been typed, and closes a form that was opened on request. The answer about a clicked value goes with it.
+/// Drops what has been typed, and closes a form that was opened on request.
 pub(crate) fn close_form(store: &Store) {
     store.send(FormCommand::CLEAR.into());
     store.send(LectureCommand::Ask(None).into());
-    store.send(WhyCommand::Close.into());
 }
 
 /// Sends what the form holds, if that is possible.

@@ -56,7 +56,7 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
             Some(Explained::Step(step)) => (step.received().copied(), None),
             None => (None, None),
         };
-        let own_type = arrival.and_then(|id| store.query(|session| session.event_row(id))?.own_type);
+        let own_type = arrival.and_then(|id| store.query(|session| session.events().row(id))?.own_type);
         html! {
             <>
                 <div class="arrival" data-testid="arrival">

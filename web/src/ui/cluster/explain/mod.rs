@@ -92,7 +92,7 @@ fn StoryOrStanding() -> Html {
         view.playing && (view.frame.workload.clients > 0 || view.throttled.cluster.is_some());
     let held = if is_busy { calm.story.as_ref() } else { None };
     let current = held
-        .and_then(|earlier| store.query(|session| session.continued(earlier)))
+        .and_then(|earlier| store.query(|session| session.events().continued(earlier)))
         .or_else(|| newest.story.clone());
     let others = if is_busy { &[][..] } else { &newest.others };
     let stories = || current.iter().chain(others);

@@ -50,11 +50,11 @@ pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
     let (own_type, line) = store.query(|session| {
         (
             if is_program {
-                session.message_type(sent)
+                session.programs().message_type(sent)
             } else {
                 None
             },
-            session.message_line(sent),
+            session.programs().message_line(sent),
         )
     });
     let loss = view

@@ -180,7 +180,7 @@ fn on_choice(
             }
             MenuChoice::Request(node) => {
                 on_change.emit(None);
-                open_form(&store, node, None);
+                open_form(&store, node);
             }
             MenuChoice::Open(next) => on_change.emit(Some(next)),
         }

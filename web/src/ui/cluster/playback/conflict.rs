@@ -7,8 +7,8 @@ use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::browser::{self, use_size};
+use crate::session::BROKEN_SHOWN_US;
 use crate::session::{Conflict as Operations, View, use_store, use_view};
-use crate::ui::cluster::caption::BROKEN_SHOWN_US;
 use crate::ui::shared::widgets::{Button, px};
 use crate::{texts, words};
 
@@ -44,7 +44,7 @@ pub(super) fn Conflict() -> Html {
     let broken = use_view(just_broken);
     let is_modified = use_view(|view| !view.modifications().is_empty());
     let operations = use_memo(broken, |broken| {
-        broken.and_then(|at| store.query(|session| session.conflict(at)))
+        broken.and_then(|at| store.query(|session| session.programs().conflict(at)))
     });
     let save = Callback::from(move |_: MouseEvent| {
         let drawing = browser::svg_file(

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::browser::use_size;
 use crate::session::{
-    ChartMessage, MomentsChart as Drawn, Session, SessionCommand, View, use_store, use_view,
+    ChartMessage, MomentsChart as Drawn, SessionCommand, View, use_store, use_view,
 };
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
@@ -96,7 +96,9 @@ pub(super) fn Story() -> Html {
         view.throttled.explanation.clone()
     });
     let key = explained.as_ref().map(|explanation| explanation.at.event);
-    let queried = use_memo(key, |key| key.and_then(|_| store.query(Session::story)));
+    let queried = use_memo(key, |key| {
+        key.and_then(|_| store.query(|session| session.programs().story()))
+    });
     let drawn = explained.zip(queried.as_ref().as_ref());
     html! {
         <div class="moments-chart" ref={place}>

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{Session, use_store, use_view};
+use crate::session::{use_store, use_view};
 use crate::texts::{self, Phrase};
 use crate::ui::shared::widgets::{Button, callback};
 use crate::words::violation as words;
@@ -51,27 +51,30 @@ pub(crate) fn Repeat() -> Html {
             repetition.set(Repetition::Ended(repeated));
         });
     });
-    let save = {
-        let repetition = repetition.clone();
-        let store = store.clone();
-        Callback::from(move |_: MouseEvent| {
-            let save =
-                |test: String| browser::download(FILE_NAME, "text/markdown", test.as_bytes());
-            if let Repetition::Ended(Ok(repeated)) = &*repetition {
-                return save(repeated.test.clone());
-            }
+    let save =
+        {
+            let repetition = repetition.clone();
             let store = store.clone();
-            spawn_local(async move {
-                // The process remembers more of a long run than the app does.
-                let whole = if follows {
-                    browser::get_live("test.md").await
-                } else {
-                    None
-                };
-                save(whole.unwrap_or_else(|| store.query(Session::recorded_test)));
-            });
-        })
-    };
+            Callback::from(move |_: MouseEvent| {
+                let save =
+                    |test: String| browser::download(FILE_NAME, "text/markdown", test.as_bytes());
+                if let Repetition::Ended(Ok(repeated)) = &*repetition {
+                    return save(repeated.test.clone());
+                }
+                let store = store.clone();
+                spawn_local(async move {
+                    // The process remembers more of a long run than the app does.
+                    let whole = if follows {
+                        browser::get_live("test.md").await
+                    } else {
+                        None
+                    };
+                    save(whole.unwrap_or_else(|| {
+                        store.query(|session| session.programs().recorded_test())
+                    }));
+                });
+            })
+        };
     let is_running = matches!(*repetition, Repetition::Running);
     let result = match &*repetition {
         Repetition::None => None,
@@ -81,7 +84,7 @@ pub(crate) fn Repeat() -> Html {
                 .lines()
                 .filter_map(|line| line.strip_prefix("## "))
                 .collect();
-            let left_out = store.query(Session::has_message_faults);
+            let left_out = store.query(|session| session.programs().has_message_faults());
             Some(words::repeated(*broken, *runs, &steps, left_out))
         }
         Repetition::Ended(Err(reason)) => Some(words::not_repeated(reason)),

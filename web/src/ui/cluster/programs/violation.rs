@@ -24,7 +24,7 @@ pub(crate) fn Explanation() -> Html {
     let row = |(place, moment): (usize, &Moment)| {
         let event = moment.when.event;
         let text = words::violation::moment(&moment.what).or_else(|| {
-            let row = store.query(|session| session.event_row(event))?;
+            let row = store.query(|session| session.events().row(event))?;
             Some(row.phrase(voice, system))
         });
         let is_decisive = explanation.decisive == Some(place);

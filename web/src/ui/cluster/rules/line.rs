@@ -12,7 +12,7 @@ use crate::texts::{raft_rules, width};
 use crate::ui::shared::widgets::PtrEq;
 use crate::words::rules::{Check, Note, Rule, RuleWords as _};
 
-use super::explained_step::{is_question_open, present_step, reasoning};
+use super::explained_step::reasoning;
 
 /// The number of characters that fit on a line in large letters. Further values are left out.
 const MAX_CHARS: usize = 84;
@@ -47,7 +47,7 @@ impl DecidingRule {
             )
         });
         let is_present = !has_lost
-            && (present_step(view).is_some()
+            && (view.present_step().is_some()
                 || insight.stop.is_some()
                 || insight.phase.is_some() && view.picture == Picture::Logs);
         let reasoning = (has_rule_line(view) && is_present).then(|| reasoning(view, insight))??;
@@ -113,9 +113,9 @@ pub(crate) fn RuleLine() -> Html {
     let store = use_store();
     let line = use_node_ref();
     let inputs = use_view(|view| {
-        let has_room = has_rule_line(view) && !is_question_open(view);
+        let has_room = has_rule_line(view) && !view.is_question_open();
         let step = if has_room {
-            present_step(view).cloned().map(PtrEq)
+            view.present_step().cloned().map(PtrEq)
         } else {
             None
         };

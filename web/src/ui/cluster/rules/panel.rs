@@ -12,7 +12,7 @@ use crate::words::rules::{
 };
 
 use super::catalogue::{Catalogue, InForce};
-use super::explained_step::{Explained, is_question_open, reasoning};
+use super::explained_step::{Explained, reasoning};
 
 /// The rules for lessons, tasks, embedded pages and the speaker, which lack the panel beside the picture.
 #[component]
@@ -57,7 +57,7 @@ pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Ht
     let deciding = reasoning.as_ref().and_then(|known| known.deciding);
     let content = match &reasoning {
         Some(reasoning) => checks(reasoning, view.setup.system_kind(), is_open),
-        None if is_question_open(view) => {
+        None if view.is_question_open() => {
             html! { <p class="rules-empty">{ raft_rules::question_open() }</p> }
         }
         None if insight.shows_table => html! {

@@ -5,6 +5,6 @@ pub(crate) mod console;
 pub(crate) mod details;
 pub(crate) mod drawer;
 mod events;
-mod faults;
+pub(super) mod faults;
 pub(crate) mod time_dialogs;
 mod watches;

@@ -9,7 +9,6 @@ use crate::browser::{is_desk, set_style, shrink_further, shrink_to_fit, use_size
 use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
-use crate::ui::cluster::caption::{current_caption, step_heading, step_point, step_text};
 use crate::ui::cluster::why::{AnswerButtons, use_answer};
 use crate::ui::shared::widgets::{caption_html, phrase_html};
 use crate::words::{self, Phrase};
@@ -39,24 +38,26 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         }
         view.frame.leader().map(|own| own.node)
     });
-    let told = use_view(current_caption);
+    let told = use_view(View::caption);
     let store = use_store();
     let heading = use_view(heading);
     let point = use_view(|view| {
         let lesson = view.throttled.lesson.as_ref();
         let is_silent =
-            step_heading(view).is_some() && lesson.is_some_and(LessonView::is_for_beginners);
+            view.step_heading().is_some() && lesson.is_some_and(LessonView::is_for_beginners);
         match view.page {
             _ if view.why.answer().is_some() => None,
-            PageView::Presenting => step_text(view).or(is_silent.then(Phrase::default)),
-            _ => step_point(view),
+            PageView::Presenting => view.step_text().or(is_silent.then(Phrase::default)),
+            _ => view.step_point(),
         }
     });
     let view = store.view();
     let slowest = (view.live && is_mesh(&view)).then(|| {
         store.query(|session| {
             words::workloads::slowest_way(
-                session.slowest_broadcast(view.throttled.caption.as_deref())?,
+                session
+                    .programs()
+                    .slowest_broadcast(view.throttled.caption.as_deref())?,
             )
         })
     });
@@ -120,7 +121,7 @@ fn announcement(view: &View) -> Option<Phrase> {
     let is_story =
         view.outcome().is_some() || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
     // The panel reads out a lesson.
-    ((is_story || !view.playing || view.seen_by().is_some()) && step_point(view).is_none())
+    ((is_story || !view.playing || view.seen_by().is_some()) && view.step_point().is_none())
         .then(|| view.narration(view.stop_caption()))?
 }
 
@@ -129,7 +130,7 @@ fn heading(view: &View) -> Option<Phrase> {
     if view.page != PageView::Presenting {
         return None;
     }
-    let of_step = step_heading(view)?;
+    let of_step = view.step_heading()?;
     Some(
         view.why
             .answer()

@@ -1,5 +1,4 @@
-//! The catalogs as controls, in the Cluster and Logs views alike. A click on a value asks why its node has it, and puts its key and its
-//! node into the client's form.
+//! The catalogs as controls, in the Cluster and Logs views alike. A click on a value asks why its node has it.
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Key;
@@ -8,13 +7,12 @@ use glassraft_reasons::Question;
 use yew::prelude::*;
 
 use crate::session::{View, WhyCommand, use_store, use_view};
-use crate::ui::cluster::actions::open_form;
 
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Asking {
-    /// The node and the key that the user has asked about, or else put into the form.
+    /// The node and the key that the user has asked about.
     chosen: Option<(NodeId, Vec<u8>)>,
-    on_click: Callback<(NodeId, Option<Key>)>,
+    on_click: Callback<(NodeId, Key)>,
     on_history: Callback<Key>,
 }
 
@@ -25,9 +23,10 @@ impl Asking {
             .is_some_and(|(at, own)| *at == node && key == Some(own))
     }
 
-    pub(super) fn onclick(&self, node: NodeId, key: Option<&[u8]>) -> Callback<MouseEvent> {
-        let clicked = key.map(|bytes| Key(bytes.to_vec().into()));
-        self.on_click.reform(move |_| (node, clicked.clone()))
+    /// The handler for a click on a value; `None` if the catalog has no key in that place.
+    pub(super) fn onclick(&self, node: NodeId, key: Option<&[u8]>) -> Option<Callback<MouseEvent>> {
+        let clicked = Key(key?.to_vec().into());
+        Some(self.on_click.reform(move |_| (node, clicked.clone())))
     }
 
     pub(super) fn open_history(&self, key: &[u8]) -> Callback<()> {
@@ -41,19 +40,12 @@ pub(super) fn use_asking(on_history: Callback<Key>) -> Asking {
     let store = use_store();
     let on_click = use_callback(
         on_history.clone(),
-        move |(node, clicked): (NodeId, Option<Key>), show| {
-            let Some(key) = clicked else {
-                return open_form(&store, node, None);
-            };
-            // Only `kubectl` should write an object, and a field cannot hold every key.
-            let is_object = store.view().frame.has_kubernetes() && is_own_key(&key.0);
-            match str::from_utf8(&key.0) {
-                Ok(text) if !is_object && !text.contains(char::is_control) => {
-                    let key = key.0.clone();
-                    store.send(WhyCommand::Ask(Question::Value { key, node }).into());
-                    open_form(&store, node, Some(text));
-                }
-                _ => show.emit(key),
+        move |(node, key): (NodeId, Key), show| {
+            // The history explains an object of Kubernetes better than the entry that has written it does.
+            if store.view().frame.has_kubernetes() && is_own_key(&key.0) {
+                show.emit(key);
+            } else {
+                store.send(WhyCommand::Ask(Question::Value { key: key.0, node }).into());
             }
         },
     );
@@ -66,9 +58,8 @@ pub(super) fn use_asking(on_history: Callback<Key>) -> Asking {
 }
 
 fn chosen(view: &View) -> Option<(NodeId, Vec<u8>)> {
-    match view.why.answer().map(|answer| &answer.question) {
-        Some(Question::Value { key, node }) => Some((*node, key.to_vec())),
-        Some(_) => None,
-        None => Some((view.draft().node?, view.draft().key.clone()?.into_bytes())),
+    match &view.why.answer()?.question {
+        Question::Value { key, node } => Some((*node, key.to_vec())),
+        _ => None,
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::model::{MenuTarget, PageView};
 use crate::session::{SessionCommand, Store, View};
 use crate::ui::cluster::actions::open_form;
-use crate::ui::cluster::rules;
+
 use crate::ui::shared::widgets::px;
 use crate::words::{self, Piece};
 
@@ -28,7 +28,7 @@ impl NodeControls {
         let more = open_menu.reform(move |()| MenuTarget::Node(id));
         let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
         let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
-        let ask = Callback::from(move |()| open_form(&asking, id, None));
+        let ask = Callback::from(move |()| open_form(&asking, id));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             // A node handles no letter keys, so that they mean the same wherever the focus is.
             let action = match event.key().as_str() {
@@ -70,7 +70,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
     view.page == PageView::Presenting && !is_at_pause && {
         let sentence = view
             .story_caption()
-            .or_else(|| rules::rule_caption(view))
+            .or_else(|| view.rule_caption())
             .or_else(narrated);
         sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
     }

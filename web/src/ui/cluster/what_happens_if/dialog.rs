@@ -1,64 +1,65 @@
-//! All questions that fit the moment, by subject and with their keys.
+//! All questions that fit the moment, by subject, and below them all faults.
 
 use glassraft_component::component;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{FormSubject, ManualPage, PageView};
+use crate::model::{ManualPage, PageView};
 use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
-use crate::texts::{timing, what_happens_if};
-use crate::ui::cluster::futures::name_and_key;
+use crate::texts::what_happens_if;
+use crate::ui::cluster::futures::offer_name;
+use crate::ui::cluster::tools::faults::Lab;
 use crate::ui::cluster::views::is_mesh;
-use crate::ui::shared::form::Form;
 use crate::ui::shared::widgets::{Button, Dialog};
 use crate::{browser, words};
 
-/// A heading, and questions with their keys.
-type Group = (fn() -> &'static str, &'static [(WhatIf, &'static str)]);
+/// The buttons of the questions, as a CSS selector.
+pub(crate) const QUESTION_BUTTONS: &str = "dialog[open] .all-offers button";
 
-/// The groups of questions. A question keeps its key whatever else is offered. `I` closes the list, and the speaker view keeps `O` and `S`
-/// for itself.
+/// A heading, and its questions.
+type Group = (fn() -> &'static str, &'static [WhatIf]);
+
 const GROUPS: [Group; 3] = [
     (
         what_happens_if::crashes,
         &[
-            (WhatIf::CrashUnsent, "u"),
-            (WhatIf::CrashMidWrite, "m"),
-            (WhatIf::CrashAtMajority, "j"),
-            (WhatIf::CrashAfterOk, "3"),
-            (WhatIf::SlowLeader, "1"),
-            (WhatIf::MajorityCrashes, "k"),
-            (WhatIf::AllRestart, "2"),
-            (WhatIf::Restart, "r"),
-            (WhatIf::Resume, "p"),
+            WhatIf::CrashUnsent,
+            WhatIf::CrashMidWrite,
+            WhatIf::CrashAtMajority,
+            WhatIf::CrashAfterOk,
+            WhatIf::SlowLeader,
+            WhatIf::MajorityCrashes,
+            WhatIf::AllRestart,
+            WhatIf::Restart,
+            WhatIf::Resume,
         ],
     ),
     (
         what_happens_if::network,
         &[
-            (WhatIf::BothSides, "c"),
-            (WhatIf::CutLeaderLink, "l"),
-            (WhatIf::CutFollowerLink, "f"),
-            (WhatIf::SlowNetwork, "d"),
-            (WhatIf::SplitVote, "v"),
-            (WhatIf::EqualTimeouts, "e"),
-            (WhatIf::ShortTimeouts, "t"),
-            (WhatIf::Heal, "h"),
-            (WhatIf::UsualTiming, "n"),
+            WhatIf::BothSides,
+            WhatIf::CutLeaderLink,
+            WhatIf::CutFollowerLink,
+            WhatIf::SlowNetwork,
+            WhatIf::SplitVote,
+            WhatIf::EqualTimeouts,
+            WhatIf::ShortTimeouts,
+            WhatIf::Heal,
+            WhatIf::UsualTiming,
         ],
     ),
     (
         what_happens_if::clients,
         &[
-            (WhatIf::Read, "g"),
-            (WhatIf::StaleRead, "b"),
-            (WhatIf::FollowerWrite, "w"),
-            (WhatIf::SeveralKeys, "x"),
-            (WhatIf::MissedWrites, "y"),
-            (WhatIf::Snapshot, "z"),
-            (WhatIf::AddNode, "a"),
-            (WhatIf::RemoveLeader, "q"),
+            WhatIf::Read,
+            WhatIf::StaleRead,
+            WhatIf::FollowerWrite,
+            WhatIf::SeveralKeys,
+            WhatIf::MissedWrites,
+            WhatIf::Snapshot,
+            WhatIf::AddNode,
+            WhatIf::RemoveLeader,
         ],
     ),
 ];
@@ -72,52 +73,69 @@ pub(crate) fn offers(view: &View) -> &[WhatIf] {
     }
 }
 
-/// The command for the question with this key, if that is offered.
+/// The pseudo-key that the button with this name presses. No key of the keyboard asks a question, so each means only one thing.
+fn pseudo_key(name: &str) -> String {
+    format!("what-if-{name}")
+}
+
+/// The command for the question with this pseudo-key, if that is offered.
 pub(crate) fn ask_by_key(key: &str, view: &View) -> Option<SessionCommand> {
     if let Some(offer) = view
         .throttled
         .futures
         .iter()
-        .find(|it| name_and_key(it).1 == key)
+        .find(|it| pseudo_key(offer_name(it)) == key)
     {
         return Some(offer.clone().into());
     }
-    let mut all = GROUPS.iter().flat_map(|(_, members)| *members);
-    let (question, _) = all.find(|(_, own)| own.eq_ignore_ascii_case(key))?;
-    offers(view)
-        .contains(question)
-        .then_some(SessionCommand::Arrange(Arrangement::Question(*question)))
+    let question = offers(view)
+        .iter()
+        .find(|it| pseudo_key(it.name()) == key)?;
+    Some(SessionCommand::Arrange(Arrangement::Question(*question)))
 }
 
-/// The questions with their keys. Each button presses its key, so it also works in the speaker view.
+/// The questions by subject. Each button presses a pseudo-key, so it also works in the speaker view.
 #[component]
-pub(crate) fn KeyedQuestions() -> Html {
+pub(crate) fn QuestionList() -> Html {
     let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
+    let futures = use_view(|view| view.throttled.futures.clone());
+    let button = |name: &str, label: Html| {
+        let key = pseudo_key(name);
+        html! { <button key={key.clone()} type="button" data-testid={key.clone()} data-key-of={key}>{ label }</button> }
+    };
     let group = |(title, members): &Group| {
-        let fitting = members
-            .iter()
-            .filter(|(question, _)| offered.contains(question));
-        let buttons: Vec<Html> = fitting.map(|(question, key)| html! {
-            <button key={*key} type="button" data-testid={format!("what-if-{}", question.name())} data-key-of={*key}>
-                <kbd>{ key.to_uppercase() }</kbd>{ words::what_happens_if::label(*question, system) }
-            </button>
-        }).collect();
+        let fitting = members.iter().filter(|question| offered.contains(question));
+        let buttons: Vec<Html> = fitting
+            .map(|question| {
+                button(
+                    question.name(),
+                    words::what_happens_if::label(*question, system).into(),
+                )
+            })
+            .collect();
         (!buttons.is_empty()).then(|| html! { <div><h3>{ title() }</h3><div class="offer-list">{ for buttons }</div></div> })
     };
-    let futures = use_view(|view| view.throttled.futures.clone());
-    let about_futures = futures.iter().map(|offer| {
-        let (name, key) = name_and_key(offer);
-        html! {
-            <button {key} type="button" data-testid={format!("what-if-{name}")} data-key-of={key}>
-                <kbd>{ key }</kbd>{ words::futures::offer(offer) }
-            </button>
-        }
-    });
+    let about_futures = futures
+        .iter()
+        .map(|offer| button(offer_name(offer), words::futures::offer(offer).into()));
     html! {
         <>
             <div class="all-offers">{ for GROUPS.iter().filter_map(group) }</div>
             if !futures.is_empty() { <div class="all-offers offer-list futures-keys">{ for about_futures }</div> }
         </>
+    }
+}
+
+/// All faults and settings of the cluster, which a projector has no drawer for. They are drawn only once they are unfolded.
+#[component]
+fn MoreFaults() -> Html {
+    let is_open = use_state_eq(|| false);
+    let set = is_open.setter();
+    html! {
+        <details class="more-faults">
+            <summary data-testid="more-faults" onclick={move |_| set.set(true)}>{ what_happens_if::more_faults() }</summary>
+            if *is_open { <Lab /> }
+        </details>
     }
 }
 
@@ -150,13 +168,10 @@ pub(crate) fn QuestionsDialog() -> Html {
     let store = use_store();
     let on_close = store.on(|()| LectureCommand::Ask(None));
     html! {
-        <Dialog {open} on_close={on_close.clone()} title={what_happens_if::title()} test_id="what-if" manual={ManualPage::Questions}>
-            <KeyedQuestions />
+        <Dialog {open} {on_close} title={what_happens_if::title()} test_id="what-if" manual={ManualPage::Questions}>
+            <QuestionList />
             <Sizes />
-            <details class="timing-form">
-                <summary data-testid="timing-form">{ timing::title() }</summary>
-                <Form subject={FormSubject::Timing} on_done={on_close} />
-            </details>
+            <MoreFaults />
         </Dialog>
     }
 }
@@ -168,9 +183,11 @@ mod tests {
     use super::{GROUPS, WhatIf};
 
     #[test]
-    fn each_question_has_a_key_of_its_own() {
-        let all = GROUPS.iter().flat_map(|(_, members)| *members).copied();
-        let (questions, keys): (BTreeSet<_>, BTreeSet<_>) = all.unzip();
-        assert_eq!([questions.len(), keys.len()], [WhatIf::ALL.len(); 2]);
+    fn each_question_is_listed_once() {
+        let listed = Vec::from_iter(GROUPS.iter().flat_map(|(_, members)| *members));
+        assert_eq!(
+            [listed.len(), BTreeSet::from_iter(listed).len()],
+            [WhatIf::ALL.len(); 2]
+        );
     }
 }

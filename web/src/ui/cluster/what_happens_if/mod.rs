@@ -4,6 +4,6 @@ mod dialog;
 mod other_systems;
 mod panel;
 
-pub(crate) use dialog::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
+pub(crate) use dialog::{QUESTION_BUTTONS, QuestionList, QuestionsDialog, ask_by_key, offers};
 pub(crate) use other_systems::AskElsewhere;
 pub(crate) use panel::{AllQuestions, FirstQuestions};

@@ -35,6 +35,11 @@ pub(super) fn PrintButton(props: &DraftProps) -> Html {
     html! { <><Button test_id="print-table" label={texts::handout::print()} {onclick} />{ printed }</> }
 }
 
+/// The table as a drawing, with the marks of those answers that are not covered.
+pub(crate) fn table_picture(draft: &TableDraft) -> Html {
+    figure_svg(&marked_figure(draft), 0, None, &draft.table().to_string())
+}
+
 fn sheet(draft: &TableDraft) -> Html {
     let answered = &draft.answered;
     let figure = marked_figure(draft);
@@ -56,7 +61,7 @@ fn sheet(draft: &TableDraft) -> Html {
         <div class="printed" data-testid="table-handout">
             <div class="handout table-handout">
                 <header><h3>{ log_table::heading() }</h3><code>{ &text }</code></header>
-                <div class="picture">{ figure_svg(&figure, 0, None, &text) }</div>
+                <div class="picture">{ table_picture(draft) }</div>
                 { legend(&figure) }
                 { for words::log_table::cards(draft).into_iter().map(|plain| card(&plain.labelled(draft))) }
                 if let Some(story) = story {

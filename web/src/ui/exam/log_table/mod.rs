@@ -17,5 +17,6 @@ mod tools;
 
 pub(crate) use answers::AnswersPanel;
 pub(crate) use editor::{TableEditor, TableWithAnswers};
+pub(crate) use handout::table_picture;
 pub(crate) use storyboard::Storyboard;
 pub(crate) use tile::TableTile;

@@ -7,7 +7,7 @@ use glassraft_lessons::harm::Harm;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{Mistake, PageView, Query};
+use crate::model::{Mistake, Query};
 use crate::session::{ChangeCommand, ExploreCommand, LearnCommand, Store, use_store, use_view};
 use crate::texts::{explore, log_table, rule_changes};
 use crate::ui::exam::log_table::Storyboard;
@@ -35,15 +35,13 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     let remembered = use_memo((mistake, language), |_| {
         mistake.in_paper().and_then(HarmStory::of)
     });
-    // A class that has seen the verdict can no longer be asked for it.
-    let covers = use_state_eq(|| store.view().page == PageView::Presenting);
-    let is_covered = *covers;
+    let is_covered = use_view(|view| view.exam.covers_verdict());
     let (headline, action) = if is_covered {
         (rule_changes::question().into(), log_table::reveal())
     } else {
         (verdict(mistake.harm()), log_table::cover())
     };
-    let toggle = Callback::from(move |_: MouseEvent| covers.set(!is_covered));
+    let toggle = store.on_click(ChangeCommand::Cover(!is_covered));
     let story = if is_covered {
         None
     } else {

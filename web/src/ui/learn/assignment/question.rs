@@ -8,21 +8,23 @@ use crate::session::use_store;
 use crate::texts::{assignment, told};
 use crate::ui::cluster::views::question_svg;
 use crate::ui::exam::practice::parts;
+use crate::ui::shared::kept_state::{keep_unfinished, unfinished, use_kept};
 use crate::ui::shared::widgets::phrase_html;
 use crate::{browser, words};
 
 use super::part::PartProps;
+
+const UNFINISHED: &str = "unfinished answers";
 
 #[component]
 pub(super) fn QuestionPart(props: &PartProps) -> Html {
     let store = use_store();
     let variant = props.variant();
     // Only complete answers are saved, so this state holds an incomplete one.
+    let kept = use_kept();
     let draft = use_state(|| {
-        props
-            .part()
-            .question(variant)
-            .map(|question| Exercise::of(question, false))
+        unfinished(&kept, UNFINISHED, variant)
+            .or_else(|| Some(Exercise::of(props.part().question(variant)?, false)))
     });
     let Some(mut exercise) = (*draft).clone() else {
         return html! {};
@@ -42,6 +44,7 @@ pub(super) fn QuestionPart(props: &PartProps) -> Html {
                 work.set_answer(variant, entered.answer().as_ref(), browser::epoch_ms());
             });
             if entered.answer().is_none() {
+                keep_unfinished(&kept, UNFINISHED, variant, entered.clone());
                 draft.set(Some(entered));
             }
         })

@@ -4,7 +4,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::Item;
+use crate::model::{Destination, Item};
 use crate::session::{LearnCommand, SessionCommand, use_store, use_view};
 use crate::texts::scenes;
 use crate::ui::shared::widgets::{Button, terms_html};
@@ -34,7 +34,8 @@ pub(super) fn ChapterEnd(props: &ChapterEndProps) -> Html {
                 <div class="scene-text scroller" tabindex="0" data-testid="chapter-end">
                     <h2>{ scenes::chapter_done() }</h2>
                     <ul>for point in learned { <li><p>{ terms_html(point) }</p></li> }</ul>
-                    <Button test_id="try-yourself" label={scenes::try_yourself()} onclick={store.on_click(SessionCommand::StartFresh)} />
+                    <Button test_id="try-yourself" label={scenes::try_yourself()}
+                        onclick={store.on_click(SessionCommand::Go(Destination::Cluster))} />
                 </div>
             </div>
             <div class="scene-buttons">

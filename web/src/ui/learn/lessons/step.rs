@@ -12,9 +12,8 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Destination, Item, QuizQuestion, Screen};
-use crate::session::{LearnCommand, LessonView, SessionCommand, Store, use_store, use_view};
+use crate::session::{LearnCommand, LessonView, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::cluster::caption::answers_point;
 use crate::ui::learn::rules_on_request::use_rules_on_request;
 use crate::ui::shared::widgets::{Button, use_lost_focus};
 use crate::words::{self, clipped};
@@ -51,7 +50,11 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     } else {
         None
     };
-    let next = lesson.and_then(|lesson| lesson.following().next());
+    // The first chapter ends with a summary, but only for a learner who has taken all of its lessons.
+    let is_last_of_chapter = lesson.is_some_and(Item::ends_first_chapter);
+    let left_out = Item::first_chapter()
+        .find(|item| is_last_of_chapter && Some(*item) != lesson && !progress.is_done(*item));
+    let next = left_out.or_else(|| lesson?.following().next());
     // The answer is known once the run has shown it.
     let answered = pause.answered && scene.arrived;
     let question = step.question.as_ref();
@@ -65,7 +68,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
         None
     };
     let guess = scene.guesses.get(&pause.step).copied();
-    let point = use_view(answers_point);
+    let point = use_view(View::answers_point);
     let mut explanation = if answered { part } else { &step.part }.text.clone();
     if point.is_some()
         && let Some(first) = explanation.first_mut()
@@ -78,7 +81,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let has_topic = is_first && !scene.played.intro.is_empty();
     let (is_caption, has_terms) = use_view(|view| {
         (
-            view.screen == Screen::Run && view.lesson_chart().is_none(),
+            view.screen == Screen::Lesson && view.lesson_chart().is_none(),
             view.explains_terms(),
         )
     });
@@ -113,8 +116,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
             .inspect(|element| element.set_scroll_top(0));
     });
     let is_summing_up = use_state_eq(|| false);
-    let ends_chapter =
-        lesson.is_some_and(Item::ends_first_chapter) && !scene.left && !props.embedded;
+    let ends_chapter = is_last_of_chapter && left_out.is_none() && !scene.left && !props.embedded;
     if !ends_chapter {
         is_summing_up.set(false);
     }

@@ -11,8 +11,11 @@ use crate::ui::learn::lessons::text_html;
 /// The list of goals. Once the task is solved, each goal leads to the moment when it began to hold.
 pub(super) fn goals(store: &Store, task: &TaskView) -> Html {
     let goal = |(index, (label, state)): (usize, (&Text, &GoalState))| {
+        let is_lost = task.lost_goals[index];
         let heard = if state.holds {
             texts::tasks::goal_holds(label.to_string())
+        } else if is_lost {
+            texts::tasks::goal_lost(label.to_string())
         } else {
             texts::tasks::goal_open(label.to_string())
         };
@@ -26,7 +29,8 @@ pub(super) fn goals(store: &Store, task: &TaskView) -> Html {
         };
         let since = task.goals_when_solved.get(index).and_then(|it| it.since);
         html! {
-            <li key={index} data-testid={format!("goal-{}", index + 1)} data-holds={state.holds.to_string()}>
+            <li key={index} data-testid={format!("goal-{}", index + 1)} data-holds={state.holds.to_string()}
+                data-lost={is_lost.to_string()}>
                 if let Some(moment) = since {
                     <button type="button" title={texts::tasks::to_beginning()}
                         onclick={store.on_click(SessionCommand::ShowMoment(moment))}>

@@ -22,16 +22,22 @@ pub(crate) fn Homework() -> Html {
     let problem = use_state_eq(|| None::<FileError>);
     let class = use_state(|| None::<Rc<Roster>>);
     let on_roster = use_callback(class.setter(), |roster, set| set.set(roster));
+    let on_task = use_callback(
+        (own_task.setter(), task.setter()),
+        |(name, text), (set_own, set_chosen)| {
+            let source = TaskSource::Text(text);
+            set_own.set(Some((name, source.clone())));
+            set_chosen.set(Some(source));
+        },
+    );
     let open_task = {
-        let own_task = own_task.setter();
-        let task = task.setter();
+        let on_task = on_task.clone();
         let problem = problem.setter();
         OnFile::Text(Callback::from(
             move |(name, text): (String, Result<String, FileError>)| {
                 problem.set(text.clone().err());
-                if let Ok(source) = text.map(TaskSource::Text) {
-                    own_task.set(Some((name, source.clone())));
-                    task.set(Some(source));
+                if let Ok(source) = text {
+                    on_task.emit((name, source));
                 }
             },
         ))
@@ -39,7 +45,7 @@ pub(crate) fn Homework() -> Html {
     html! {
         <div class="homework">
             <p>{ texts::homework::note() }</p>
-            <RosterInput {on_roster}>
+            <RosterInput {on_roster} {on_task}>
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
                 <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()}
                     accept=".md,text/markdown" on_file={open_task} />

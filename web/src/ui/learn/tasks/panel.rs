@@ -95,6 +95,9 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                 if let Some(solved) = &task.solved {
                     if !is_to_explain { { why(&store, task, solved) } }
                 } else {
+                    if task.lost_goals.contains(&true) {
+                        <p class="problem" role="alert" data-testid="task-lost">{ texts::tasks::lost() }</p>
+                    }
                     if task.is_too_long { <p class="problem" role="alert">{ texts::tasks::too_long() }</p> }
                     <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
                     if !forbidden.is_empty() {

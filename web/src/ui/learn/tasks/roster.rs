@@ -4,7 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_assignments::homework::{Content, Document, Overrides, Roster};
+use glassraft_assignments::is_assignment;
 use glassraft_component::component;
+use glassraft_lessons::task::is_task;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::window;
 use wasm_bindgen::JsCast as _;
@@ -38,6 +40,8 @@ const MAX_NOTES: usize = 2_000;
 pub(super) struct RosterInputProps {
     /// Called after each reading, with `None` if the input cannot be read.
     pub(super) on_roster: Callback<Option<Rc<Roster>>>,
+    /// Called with the name and the text of an assignment or a task that is among the chosen files.
+    pub(super) on_task: Callback<(String, String)>,
     /// Placed before the button that starts the check.
     pub(super) children: Html,
 }
@@ -54,6 +58,7 @@ struct State {
     /// The result of the last reading; `None` before the first reading and during each one.
     outcome: Option<Result<Rc<Roster>, String>>,
     on_roster: Callback<Option<Rc<Roster>>>,
+    on_task: Callback<(String, String)>,
 }
 
 /// The state, as the event handlers share it.
@@ -106,7 +111,7 @@ impl Form {
         let refused = |reason: String| texts::roster::unreadable(reason).text();
         let files = Rc::clone(&self.state.borrow().files);
         let encoding = self.state.borrow().encoding;
-        let documents = if files.is_empty() {
+        let mut documents = if files.is_empty() {
             vec![Document::new(
                 String::new(),
                 Content::Text(self.state.borrow().text.clone()),
@@ -119,8 +124,27 @@ impl Form {
                     OpenError::Refused(reason) => refused(reason),
                 })?
         };
+        if let Some(own) = documents
+            .iter()
+            .position(is_teachers_file)
+            .map(|index| documents.remove(index))
+            && let Content::Text(text) = own.content
+        {
+            let on_task = self.state.borrow().on_task.clone();
+            on_task.emit((own.path.clone(), text));
+            if documents.is_empty() {
+                return Err(texts::roster::only_task(own.path).text());
+            }
+        }
         Roster::from_documents(&documents, &self.state.borrow().overrides).map_err(refused)
     }
+}
+
+/// Whether a file is the assignment or the task itself. A copy inside a folder or an archive is one that a student has handed in.
+fn is_teachers_file(document: &Document) -> bool {
+    let is_chosen = !document.path.is_empty() && !document.path.contains('/');
+    is_chosen
+        && matches!(&document.content, Content::Text(text) if is_assignment(text) || is_task(text))
 }
 
 #[component]
@@ -130,6 +154,7 @@ pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
         redraw: use_force_update(),
     };
     form.state.borrow_mut().on_roster = props.on_roster.clone();
+    form.state.borrow_mut().on_task = props.on_task.clone();
     let area = use_node_ref();
     let files = use_node_ref();
     let folder = use_node_ref();

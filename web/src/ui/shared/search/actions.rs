@@ -12,7 +12,7 @@ use crate::browser;
 use crate::model::Unavailable::{
     self, Full, InTask, Needless, NoLeader, NotHere, OtherSystem, Outside, Unfit, Unknown,
 };
-use crate::model::{Destination, PageDialog, PageView, Prompt, Screen, Tab, Theme, pictures_of};
+use crate::model::{Destination, PageDialog, PageView, Prompt, Shareable, Tab, Theme, pictures_of};
 use crate::session::{
     ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand,
     Store, TableCommand, View,
@@ -52,7 +52,10 @@ pub(super) fn of_page(name: &str, view: &View) -> Option<Planned> {
         "help" => return Some(Ok(Effect::Dialog(PageDialog::Help))),
         "sessions" if view.throttled.cluster.is_some() => return Some(Err(Outside)),
         "sessions" => return Some(Ok(Effect::Dialog(PageDialog::Sessions))),
-        "share" | "present" if view.screen.name().is_none() => {
+        "share" | "present"
+            if view.screen.name().is_none()
+                || name == "share" && view.screen.shareable() != Shareable::Nothing =>
+        {
             return Some(show_to_others(name, view));
         }
         "learn" => SessionCommand::Go(Destination::Learn),
@@ -77,10 +80,14 @@ pub(super) fn of_page(name: &str, view: &View) -> Option<Planned> {
 
 /// *Share* and *Present*, where the header has them.
 fn show_to_others(name: &str, view: &View) -> Planned {
-    match (name, &view.screen) {
-        (_, Screen::Assignment(_)) | ("share", Screen::SideBySide(_)) => Err(NotHere),
-        ("share", _) => Ok(Effect::Dialog(PageDialog::Share)),
-        _ => Ok(Effect::Send(SessionCommand::ShowPage(PageView::Presenting))),
+    match name {
+        "share" if view.screen.shareable() != Shareable::Nothing => {
+            Ok(Effect::Dialog(PageDialog::Share))
+        }
+        "present" if view.screen.can_be_presented() => {
+            Ok(Effect::Send(SessionCommand::ShowPage(PageView::Presenting)))
+        }
+        _ => Err(NotHere),
     }
 }
 
@@ -110,6 +117,10 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
     let command = match name {
         "share" | "present" => return show_to_others(name, &view),
         "console" => return tool(Tab::Console),
+        // A projector has the faults below the questions.
+        "faults" if view.page == PageView::Presenting => {
+            Ok(LectureCommand::Ask(Some(Prompt::WhatIf)).into())
+        }
         "faults" => return tool(Tab::Lab),
         "details" => return tool(Tab::Tables),
         "events" | "time-travel" => return tool(Tab::Events),

@@ -121,12 +121,12 @@ fn carry_out(effect: Effect, store: &Store, on_dialog: &Callback<PageDialog>) {
     if needs_full_page && store.view().page == PageView::Presenting {
         store.send(SessionCommand::ShowPage(PageView::Full));
     }
-    // *Previous run* should bring back the user's run rather than a lesson.
+    // Whoever searches for a new run means one of their own.
     let starts_over = matches!(
         effect,
         Effect::Send(SessionCommand::StartFresh | SessionCommand::StartFreshOn(_))
     );
-    if starts_over && store.view().destination() != Destination::Cluster {
+    if starts_over && store.view().screen.destination() != Destination::Cluster {
         show_own_run(store);
     }
     let on_dialog = on_dialog.clone();

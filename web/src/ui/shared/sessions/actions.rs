@@ -1,16 +1,16 @@
 //! Opening, saving, renaming and deleting sessions.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::model::{
-    MAX_SESSION_NAME_CHARS, SavedAt, SessionList, SessionMessage, SessionSummary, SessionToOpen,
-    StorageError,
-};
+use crate::model::{SessionList, SessionMessage, SessionSummary, SessionToOpen, StorageError};
 use crate::session::{SessionCommand, Store};
+use crate::storage::to_text;
+use crate::ui::shared::share::download_saved;
 
 /// The list of the dialog.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -33,6 +33,8 @@ pub(super) struct SessionActions {
     /// The id of the session that the user is renaming.
     pub(super) renaming: UseStateSetter<Option<String>>,
     pub(super) close: Callback<()>,
+    /// Whether a new session is being saved, so that a double click cannot save it twice.
+    pub(super) is_saving: Rc<Cell<bool>>,
 }
 
 impl SessionActions {
@@ -56,11 +58,18 @@ impl SessionActions {
         });
     }
 
-    /// Saves the current session under a new name.
+    /// Saves what is shown under a new name.
     pub(super) fn save_as(&self, name: String) {
-        self.run(async move |this| match this.find_by_name(&name).await? {
-            Some(existing) => Ok(Some(SessionMessage::Exists(existing))),
-            None => this.save(String::new(), name).await,
+        if self.is_saving.replace(true) {
+            return;
+        }
+        self.run(async move |this| {
+            let result = match this.find_by_name(&name).await {
+                Ok(None) => this.save(String::new(), name).await,
+                found => found.map(|existing| existing.map(SessionMessage::Exists)),
+            };
+            this.is_saving.set(false);
+            result
         });
     }
 
@@ -71,13 +80,13 @@ impl SessionActions {
     }
 
     async fn save(&self, id: String, name: String) -> ActionResult {
-        let (summary, session) = self.store.to_saved(&name);
+        let (summary, text) = self.store.to_saved(&name)?;
         let summary = SessionSummary {
             id,
             name: Some(name.clone()),
             ..summary
         };
-        self.store.storage().save(summary, &session).await?;
+        self.store.storage().save(summary, &text).await?;
         browser::keep_storage();
         Ok(Some(SessionMessage::Saved(name)))
     }
@@ -91,6 +100,12 @@ impl SessionActions {
     /// Opens a session in place of the current one.
     pub(super) fn open(&self, summary: SessionSummary) {
         self.run(async move |this| {
+            if summary.is_link() {
+                this.store
+                    .send(SessionCommand::OpenFile(Rc::new(summary.fragment)));
+                this.close.emit(());
+                return Ok(None);
+            }
             let session = this.store.storage().read(&summary.id).await?;
             let session = SessionToOpen {
                 prepared: summary.prepared,
@@ -98,7 +113,7 @@ impl SessionActions {
                 id: summary.name.is_none().then(|| summary.id.clone()),
                 speed: summary.speed(),
                 task: summary.task(),
-                ..session.into()
+                ..session
             };
             this.store
                 .send(SessionCommand::OpenSession(Rc::new(session)));
@@ -112,22 +127,32 @@ impl SessionActions {
         self.renaming.set(Some(summary.id));
     }
 
-    pub(super) fn rename(&self, summary: SessionSummary, name: String) {
+    /// Gives a session the name that has been typed for it.
+    pub(super) fn finish_renaming(&self, summary: SessionSummary) {
+        let name = browser::value_of_named("session-new-name")
+            .trim()
+            .to_owned();
+        self.renaming.set(None);
         self.run(async move |this| {
-            if summary.name.as_deref() == Some(&*name) {
+            if name.is_empty() || summary.name.as_deref() == Some(&*name) {
                 return Ok(None);
             }
             if this.find_by_name(&name).await?.is_some() {
                 return Err(StorageError::NameTaken(name));
             }
             let storage = this.store.storage();
-            let mut session = storage.read(&summary.id).await?;
-            session.name.clone_from(&name);
+            let text = if summary.is_link() {
+                storage.text(&summary.id).await?
+            } else {
+                let mut saved = storage.read(&summary.id).await?;
+                saved.session.name.clone_from(&name);
+                to_text(&saved.session, saved.material.as_deref())?
+            };
             let summary = SessionSummary {
                 name: Some(name),
                 ..summary
             };
-            storage.save(summary, &session).await?;
+            storage.save(summary, &text).await?;
             Ok(None)
         });
     }
@@ -144,7 +169,7 @@ impl SessionActions {
 
     pub(super) fn undelete(&self, summary: SessionSummary, text: Rc<str>) {
         self.run(async move |this| {
-            this.store.storage().save_text(summary, &text).await?;
+            this.store.storage().save(summary, &text).await?;
             Ok(None)
         });
     }
@@ -153,58 +178,8 @@ impl SessionActions {
     pub(super) fn export(&self, summary: SessionSummary) {
         self.run(async move |this| {
             let text = this.store.storage().text(&summary.id).await?;
-            let name = file_name(summary.name.as_deref().unwrap_or("session"));
-            browser::download(&name, "application/json", text.as_bytes());
+            download_saved(&summary, &text);
             Ok(None)
         });
     }
-
-    /// Saves the content of a file: a session, a scenario or a link.
-    pub(super) fn import(&self, file: &str, text: Result<String, StorageError>) {
-        let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
-        let stem = shorten(stem);
-        self.run(async move |this| {
-            let mut session = glassraft_share::read_session(&text?).map_err(StorageError::File)?;
-            if session.name.is_empty() {
-                session.name = stem;
-            }
-            session.name = this.free_name(session.name).await?;
-            let name = session.name.clone();
-            let summary = SessionSummary {
-                name: Some(name.clone()),
-                ..SessionSummary::new(&session, SavedAt(browser::epoch_ms()))
-            };
-            this.store.storage().save(summary, &session).await?;
-            browser::keep_storage();
-            Ok(Some(SessionMessage::Imported(name)))
-        });
-    }
-
-    /// The name itself if it is free, or else with a number.
-    async fn free_name(&self, name: String) -> Result<String, StorageError> {
-        let sessions = self.store.storage().list().await?.sessions;
-        let is_free = |candidate: &String| {
-            let mut taken = sessions.iter().map(|summary| summary.name.as_ref());
-            taken.all(|other| other != Some(candidate))
-        };
-        let short = shorten(&name);
-        let numbered = (2..).map(|number| format!("{short} ({number})"));
-        let mut names = std::iter::once(name).chain(numbered);
-        Ok(names.find(is_free).expect("the numbers do not end"))
-    }
-}
-
-fn shorten(name: &str) -> String {
-    name.chars().take(MAX_SESSION_NAME_CHARS).collect()
-}
-
-/// The name of an exported file, without characters that some file systems refuse.
-fn file_name(name: &str) -> String {
-    let replace = |char: char| match char {
-        ' ' | '.' | '/' | '\\' | ':' | '*' | '?' | '"' | '<' | '>' | '|' => '-',
-        char if char.is_control() => '-',
-        char => char,
-    };
-    let portable: String = name.chars().map(replace).collect();
-    format!("glassraft-{portable}.json")
 }

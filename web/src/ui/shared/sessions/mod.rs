@@ -3,20 +3,22 @@
 mod actions;
 mod rows;
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use glassraft_component::component;
 use yew::prelude::*;
 
-use crate::browser::{self, ReadFile};
+use crate::browser;
 use crate::model::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, ManualPage, SessionList,
-    SessionMessage, SessionSummary, StorageError,
+    SessionMessage, SessionSummary, Shareable,
 };
-use crate::session::use_store;
+use crate::session::{use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::dates::when;
-use crate::ui::shared::widgets::{Button, Dialog, FileButton, OnFile, callback};
+use crate::ui::shared::share::OpenButton;
+use crate::ui::shared::widgets::{Button, Dialog, callback};
 use crate::words;
 
 use actions::{ListState, SessionActions};
@@ -33,7 +35,10 @@ pub(crate) fn Sessions(props: &SessionsProps) -> Html {
     let list = use_state_eq(ListState::default);
     let message = use_state_eq(|| None::<SessionMessage>);
     let renaming = use_state_eq(|| None::<String>);
+    let is_saving = use_memo((), |()| Cell::default());
+    let can_save = use_view(|view| view.screen.shareable() != Shareable::Nothing);
     let actions = SessionActions {
+        is_saving: Rc::clone(&is_saving),
         store: use_store(),
         list: list.setter(),
         message: message.setter(),
@@ -65,8 +70,8 @@ pub(crate) fn Sessions(props: &SessionsProps) -> Html {
         <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::sessions::title()} test_id="sessions-dialog"
             manual={ManualPage::Sessions}>
             <div class="ask-row">
-                { save(&actions) }
-                { import(&actions) }
+                if can_save { { save(&actions) } }
+                <OpenButton />
             </div>
             { message_line(message.as_ref(), &actions) }
             { sessions(&list, &actions, renaming.as_ref()) }
@@ -106,18 +111,6 @@ fn save(actions: &SessionActions) -> Html {
                 { texts::sessions::save() }
             </button>
         </>
-    }
-}
-
-/// The button for importing a file.
-fn import(actions: &SessionActions) -> Html {
-    let on_text = callback(actions, |actions, (name, text): ReadFile<String>| {
-        actions.import(&name, text.map_err(StorageError::Unreadable));
-    });
-    html! {
-        <FileButton test_id="session-import" input_test_id="session-file" title={texts::sessions::import_hint()}
-            label={texts::sessions::import()}
-            accept=".json,.txt,application/json" on_file={OnFile::Text(on_text)} />
     }
 }
 

@@ -36,10 +36,16 @@ pub(super) fn row(
         branches = summary.branches
     );
     let is_named = summary.name.is_some();
+    let is_renaming = renaming == Some(&summary.id);
+    let rename = if is_renaming {
+        SessionActions::finish_renaming
+    } else {
+        SessionActions::begin_renaming
+    };
     html! {
         <li key={summary.id.clone()} data-testid="kept-session" data-name={summary.name.clone().unwrap_or_default()}>
             <div class="session-name">
-                if renaming == Some(&summary.id) {
+                if is_renaming {
                     { name_input(summary, actions) }
                 } else {
                     <b>{ title.clone() }</b>
@@ -49,12 +55,12 @@ pub(super) fn row(
                 if is_named {
                     <span>{ saved_at.clone() }</span>
                 }
-                <span>{ facts.text() }</span>
+                if !summary.is_link() { <span>{ facts.text() }</span> }
             </div>
             <div class="session-buttons">
                 { button("session-open", texts::sessions::open(), SessionActions::open) }
                 if is_named {
-                    { button("session-rename", texts::sessions::rename(), SessionActions::begin_renaming) }
+                    { button("session-rename", texts::sessions::rename(), rename) }
                 }
                 { button("session-export", texts::sessions::export(), SessionActions::export) }
                 { button("session-delete", texts::sessions::delete(), SessionActions::delete) }
@@ -69,12 +75,7 @@ fn name_input(summary: &SessionSummary, actions: &SessionActions) -> Html {
         let actions = actions.clone();
         let summary = summary.clone();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" => {
-                actions.renaming.set(None);
-                if let Some(name) = typed_name(&event) {
-                    actions.rename(summary.clone(), name);
-                }
-            }
+            "Enter" => actions.finish_renaming(summary.clone()),
             "Escape" => {
                 // Without this the browser closes the dialog, too.
                 event.prevent_default();

@@ -27,8 +27,10 @@ pub(super) fn Links() -> Html {
         texts::share::link_too_long()
     } else if browser::is_file() {
         texts::share::link_in_file_note()
-    } else {
+    } else if store.view().screen.shows_run() {
         texts::share::link_note()
+    } else {
+        texts::share::link_to_screen()
     };
     html! {
         <section class="lab-section">

@@ -1,15 +1,16 @@
-//! The dialog for sharing: the run as a link, a picture, a video, a handout or a file.
+//! The dialog for sharing: what is shown as a link, a picture, a video, a handout or a file.
 
 mod files;
 mod links;
 mod pictures;
 
+pub(crate) use files::{OpenButton, download_saved};
 pub(crate) use pictures::save_as_svg;
 
 use glassraft_component::component;
 use yew::prelude::*;
 
-use crate::model::Screen;
+use crate::model::Shareable;
 use crate::session::use_view;
 use crate::texts::{handout, plan, share, video};
 use crate::ui::cluster::tools::branches::Hash;
@@ -45,16 +46,15 @@ pub(crate) fn Share() -> Html {
         (Part::File, "file", share::files()),
         (Part::More, "more", share::more()),
     ];
-    // The other parts are about the run, which waits out of sight during practice and behind a chart.
-    let hides_run = use_view(|view| {
-        view.open_exercise().is_some() || matches!(view.screen, Screen::Experiment(_))
-    });
+    let shareable = use_view(|view| view.screen.shareable());
     let lecture = use_view(|view| view.lecture.plan().cloned());
     let has_lecture = lecture.is_some();
-    let offered = parts
-        .into_iter()
-        .filter(|(part, ..)| has_lecture || *part != Part::Lecture)
-        .filter(|(part, ..)| !hides_run || matches!(part, Part::Link | Part::Picture));
+    let offered = parts.into_iter().filter(|(part, ..)| match part {
+        Part::Link => true,
+        Part::Picture => matches!(shareable, Shareable::LinkAndPicture | Shareable::Run),
+        Part::Lecture => has_lecture,
+        Part::Video | Part::Handout | Part::File | Part::More => shareable == Shareable::Run,
+    });
     let buttons = offered.map(|(part, id, label)| {
         let set = shown.setter();
         html! {

@@ -5,14 +5,17 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::Screen;
-use crate::session::{Store, use_store};
+use crate::session::{Store, View, use_store, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
-use crate::ui::cluster::caption::current_caption;
+use crate::ui::exam::log_table::table_picture;
 use crate::ui::learn::experiment::chart_file;
 use crate::ui::shared::widgets::{Button, Section};
 
 /// The drawing in the view, as a CSS selector.
 const DRAWING: &str = ".picture svg";
+
+/// The drawing of a table of logs, which the dialog shows because the editor has a grid of buttons instead.
+const TABLE: &str = ".shared-table svg";
 
 /// The buttons of the nodes and what else only takes clicks, which are no part of the picture.
 const CONTROLS: &str = ".dots, .way-back, .plot, .arrow-reach, .told-event";
@@ -23,6 +26,7 @@ const PNG_SCALE: u32 = 2;
 #[component]
 pub(super) fn Pictures() -> Html {
     let store = use_store();
+    let table = use_view(View::edited_table);
     let save_svg = save_as_svg(&store);
     let save_png = Callback::from(move |_: MouseEvent| {
         if let Some(svg) = picture(&store) {
@@ -31,6 +35,7 @@ pub(super) fn Pictures() -> Html {
     });
     html! {
         <Section title={texts::share::pictures()} note={texts::share::pictures_note()}>
+            if let Some(draft) = table { <div class="picture shared-table">{ table_picture(&draft) }</div> }
             <div class="lab-buttons">
                 <Button test_id="save-svg" label="SVG" onclick={save_svg} />
                 <Button test_id="save-png" label="PNG" onclick={save_png} />
@@ -55,7 +60,16 @@ fn picture(store: &Store) -> Option<String> {
     if let Screen::Experiment(shown) = &view.screen {
         return chart_file(shown);
     }
-    let title = current_caption(&view).map_or_else(
+    if let Some(draft) = view.edited_table() {
+        return browser::svg_file(
+            TABLE,
+            CONTROLS,
+            texts::language(),
+            &draft.table().to_string(),
+            "",
+        );
+    }
+    let title = view.caption().map_or_else(
         || texts::share::picture().to_owned(),
         |sentence| sentence.text(),
     );

@@ -10,7 +10,6 @@ use crate::model::Notice;
 use crate::session::{RunCopies, Shot, Store, View};
 use crate::texts;
 use crate::texts::Phrase;
-use crate::ui::cluster::caption::current_caption;
 use crate::ui::cluster::rules::{DecidingRule, has_rule_line};
 use crate::ui::cluster::views::{DisplayKind, picture_or_chart, text_em};
 use crate::ui::shared::dates;
@@ -78,7 +77,7 @@ impl Picture {
             JsValue::from(notice.text())
         })?;
         let view = store.view();
-        let sentence = shot.text.clone().or_else(|| current_caption(&view));
+        let sentence = shot.text.clone().or_else(|| view.caption());
         let rule = if leads_to_question(&view) {
             None
         } else {

@@ -45,7 +45,7 @@ struct Step {
 
 struct SheetQuestion {
     /// The number of the question's step.
-    number: Option<usize>,
+    number: usize,
     /// What has to be known, if the step has no picture.
     context: Html,
     text: Phrase,
@@ -111,7 +111,7 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
                 content.opens = (number, picture);
             }
             content.questions.push(SheetQuestion {
-                number: Some(number),
+                number,
                 context: if is_repeated {
                     text.clone()
                 } else {
@@ -142,8 +142,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
     let step = |(number, (picture, name))| Step {
         number,
         picture,
-        // The handout asks after which of these steps the write is committed.
-        is_asked: true,
+        is_asked: false,
         is_answer: false,
         heading: phrase_html(&words::video::step(system, name)),
         text: html! { <p>{ for drawing.picture(picture).map(|drawn| phrase_html(&drawn.text)) }</p> },
@@ -151,28 +150,11 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
     let steps: Vec<Step> = (1..).zip(video.steps()).map(step).collect();
     let keeps_rules = view.modifications().is_empty();
     let is_known = keeps_rules && system != SystemKind::Maelstrom;
-    let first_ok = match system {
-        SystemKind::Redis => StepName::Logged,
-        _ => StepName::Committed,
-    };
-    let right = video.steps().position(|(_, name)| name == first_ok);
-    let question = if is_known && steps.len() > 1 {
-        right.map(|right| SheetQuestion {
-            number: None,
-            context: html! {},
-            text: handout::when_ok(system),
-            answers: (1..=steps.len()).map(handout::picture).collect(),
-            right,
-            explanation: None,
-        })
-    } else {
-        None
-    };
     Content {
         intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.cluster_size()).text() }</p> },
         opens: (1, steps[0].picture),
         steps,
-        questions: question.into_iter().collect(),
+        questions: Vec::new(),
         remember: is_known.then(|| handout::remember(system)),
     }
 }
@@ -230,7 +212,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     let asked = content
         .questions
         .iter()
-        .map(|each| ((each.number.unwrap_or(usize::MAX), false), question(each)));
+        .map(|each| ((each.number, false), question(each)));
     let mut cells: Vec<_> = told.chain(asked).collect();
     cells.sort_by_key(|(place, _)| *place);
     // The other views have their legends in the picture.
@@ -265,10 +247,10 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
 fn question(question: &SheetQuestion) -> Html {
     let answer = |answer: &Phrase| html! { <li>{ phrase_html(answer) }</li> };
     html! {
-        <li class={classes!("asks", question.number.is_none().then_some("wide"))} data-testid="handout-question">
+        <li class="asks" data-testid="handout-question">
             { question.context.clone() }
             <h4>
-                { for question.number.map(|number| html! { <b class="number">{ number }</b> }) }
+                <b class="number">{ question.number }</b>
                 <span>{ phrase_html(&question.text) }</span>
             </h4>
             <ul>{ for question.answers.iter().map(answer) }</ul>
@@ -281,7 +263,7 @@ fn solution(question: &SheetQuestion) -> Html {
         .explanation
         .iter()
         .map(|text| html! { <>{ " – " }{ phrase_html(text) }</> });
-    html! { <span><b>{ for question.number }</b>{ " " }{ phrase_html(&question.answers[question.right]) }{ for why }</span> }
+    html! { <span><b>{ question.number }</b>{ " " }{ phrase_html(&question.answers[question.right]) }{ for why }</span> }
 }
 
 fn way_to_page(address: String, step: usize) -> Html {

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
+use crate::session::pause_text;
 use crate::session::{LessonView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
-use crate::ui::cluster::caption::{current_caption, pause_text, step_heading};
 use crate::ui::cluster::rules::DecidingRule;
 use crate::ui::cluster::views::{DisplayKind, picture_or_chart};
 use crate::ui::learn::experiment::finish_trials;
@@ -45,7 +45,7 @@ pub(crate) fn ForPhones() -> Html {
             moment,
             look,
             view.lecture.talk().clone(),
-            current_caption(view),
+            view.caption(),
             view.playing,
         )
     });
@@ -202,10 +202,12 @@ fn sentence(view: &View, scene: &LessonView, played: &PlayedScene) -> Pieces {
     }
     let pause = scene.pauses[scene.current];
     let step = &played.steps[pause.step];
-    let mut pieces =
-        Vec::from_iter(step_heading(view).map(|_| (step.heading.to_string(), "heading")));
+    let mut pieces = Vec::from_iter(
+        view.step_heading()
+            .map(|_| (step.heading.to_string(), "heading")),
+    );
     let told = if pieces.is_empty() || !scene.arrived {
-        current_caption(view)
+        view.caption()
     } else {
         if step.question.is_none() {
             pause_text(played, pause)

@@ -9,9 +9,8 @@ use yew::prelude::*;
 
 use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
-use crate::session::{LessonView, SessionCommand, use_store, use_view};
+use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::cluster::caption::{current_caption, step_heading, step_text};
 use crate::ui::cluster::playback::ThinTimeline;
 use crate::ui::cluster::rules::RuleLine;
 use crate::ui::cluster::views::Views;
@@ -48,8 +47,8 @@ pub(crate) struct VoteProps {
 pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
-    let phrase = use_view(|view| step_heading(view).or_else(|| current_caption(view)));
-    let context = use_view(step_text).filter(|told| !told.0.is_empty());
+    let phrase = use_view(|view| view.step_heading().or_else(|| view.caption()));
+    let context = use_view(View::step_text).filter(|told| !told.0.is_empty());
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);

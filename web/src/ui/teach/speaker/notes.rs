@@ -4,9 +4,8 @@ use glassraft_component::component;
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
-use crate::session::{LessonView, use_store, use_view};
+use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, speaker};
-use crate::ui::cluster::caption::current_caption;
 use crate::ui::cluster::rules::{RulesPanel, has_rule_line};
 use crate::ui::learn::lessons::{paragraphs, remember_html, step_class, text_html};
 use crate::ui::shared::widgets::phrase_html;
@@ -101,7 +100,7 @@ fn answers(question: &PlayedQuestion) -> Vec<Answer> {
 
 #[component]
 pub(super) fn FreeNotes() -> Html {
-    let sentence = use_view(current_caption);
+    let sentence = use_view(View::caption);
     let has_rules = use_view(|view| view.setup.system_kind().has_raft_log());
     html! {
         <>

@@ -12,7 +12,7 @@ use crate::model::{PageView, Punctuality};
 use crate::session::{LessonView, View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::cluster::prompt::Prompted;
-use crate::ui::cluster::what_happens_if::KeyedQuestions;
+use crate::ui::cluster::what_happens_if::QuestionList;
 use crate::ui::cluster::why::WhyList;
 use crate::ui::shared::widgets::{PtrEq, key_button, key_hint};
 use crate::words;
@@ -79,7 +79,7 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
             </figure>
             <Prompted />
             if lists_questions {
-                <div class="speaker-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
+                <div class="speaker-offers"><QuestionList />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
             } else if lists_why {
                 <div class="speaker-offers"><WhyList />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
             }

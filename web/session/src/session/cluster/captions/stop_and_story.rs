@@ -50,7 +50,6 @@ impl Insight {
     pub(crate) fn new(
         run: &Run,
         playback: &Playback,
-        has_stepped: bool,
         stories: &Stories,
         previous: Option<&Self>,
         is_lesson: bool,
@@ -106,7 +105,7 @@ impl Insight {
             outcome,
             stop,
             shows_table: playback.picture().shows_table(),
-            has_stepped,
+            has_stepped: playback.has_stepped(),
             transitions: stories.transitions().latest(playback.frame()),
             no_return: if is_lesson {
                 Vec::new()

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
-use glassraft_run::{BranchId, Catalogs, ClusterReport, Follower, read_report};
+use glassraft_run::{Catalogs, ClusterReport, Follower, read_report};
 use glassraft_share::ScenarioError;
 use glassraft_share::run_log::{self, Line, Reader};
 use glassraft_world::Action;
@@ -38,10 +38,6 @@ struct EntryLine {
 
 /// A cluster that another process runs.
 pub(crate) struct Remote {
-    /// The branch that follows the cluster.
-    pub(crate) branch: BranchId,
-    /// Whether the user may act on the cluster.
-    pub(crate) may_act: bool,
     reader: Reader,
     pub(crate) follower: Follower,
     /// Whether the app has received everything up to the present.
@@ -57,10 +53,8 @@ pub(crate) struct Remote {
 
 impl Remote {
     /// A cluster after the first line of its run log.
-    pub(crate) fn new(reader: Reader, branch: BranchId, may_act: bool) -> Self {
+    pub(crate) fn new(reader: Reader) -> Self {
         Self {
-            branch,
-            may_act,
             reader,
             follower: Follower::default(),
             knows_present: false,
@@ -72,7 +66,7 @@ impl Remote {
     }
 
     /// Reads lines from the process.
-    pub(crate) fn receive(&mut self, text: &str) -> Result<(), ScenarioError> {
+    pub(super) fn read(&mut self, text: &str) -> Result<(), ScenarioError> {
         for line in text.lines() {
             if line.starts_with("{\"entry\"") {
                 if let Some(EntryLine { entry }) = browser::from_json(line) {

@@ -7,7 +7,8 @@ use glassraft_world::EventId;
 use glassraft_world::promises::{Promise, Verdict};
 
 use crate::session::cluster::time::timeline::ShownMark;
-use crate::session::state::Session;
+
+use super::Programs;
 
 /// Operations that cannot be ordered, and the faults around them.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,10 +21,10 @@ pub struct Conflict {
     pub span: (Micros, Micros),
 }
 
-impl Session {
+impl Programs<'_> {
     /// The operations that break linearizability at this event, which is the first that does.
     pub fn conflict(&self, at: EventId) -> Option<Conflict> {
-        let observer = self.console.observer();
+        let observer = self.0.console.observer();
         let Verdict::Violated { at: broken_at, .. } = observer.verdict(Promise::Linearizability)
         else {
             return None;
@@ -31,12 +32,12 @@ impl Session {
         if *broken_at != at {
             return None;
         }
-        let end = self.run().trace().get(at)?.at;
+        let end = self.0.run().trace().get(at)?.at;
         let operations = observer
             .linearizability
             .find_conflict(&observer.history, at);
         let start = operations.first()?.start.at;
-        let marks = self.run().timeline().marks.iter().filter(|mark| {
+        let marks = self.0.run().timeline().marks.iter().filter(|mark| {
             let is_commit = matches!(mark.kind, MarkKind::Committed { .. });
             (start..=end).contains(&mark.at) && !is_commit
         });

@@ -6,3 +6,8 @@ pub(crate) mod moments_chart;
 pub(crate) mod output;
 mod violation;
 mod workloads;
+
+use super::player::Player;
+
+/// What a run says about the programs that are its nodes.
+pub struct Programs<'a>(pub(crate) &'a Player);

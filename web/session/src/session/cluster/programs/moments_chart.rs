@@ -6,7 +6,7 @@ use glassraft_run::{Run, TimelineSpan};
 use glassraft_world::promises::Promise;
 use glassraft_world::{Event, EventId, EventKind};
 
-use crate::session::state::Session;
+use super::Programs;
 
 /// How much of the run is shown around a moment.
 const AROUND_US: Micros = 300_000;
@@ -45,18 +45,18 @@ pub struct ChartMessage {
     pub kind: Option<String>,
 }
 
-impl Session {
+impl Programs<'_> {
     /// The chart for the present explanation. `None` if there is nothing to explain.
     pub fn story(&self) -> Option<MomentsChart> {
         let explanation = self.explanation()?;
-        let run = self.run();
+        let run = self.0.run();
         let parts = parts(explanation.moments.iter().map(|moment| moment.when.at));
         let end = parts.last()?.1;
         let lanes = run.timeline().spans.iter().map(|spans| {
             let begun = spans.iter().filter(|span| span.since <= end);
             begun.copied().collect()
         });
-        let observer = self.console.observer();
+        let observer = self.0.console.observer();
         let operations = match explanation.promise {
             Promise::Linearizability => {
                 let history = &observer.history;
@@ -75,10 +75,10 @@ impl Session {
     }
 
     fn story_messages(&self, parts: &[(Micros, Micros)], moments: &[Moment]) -> Vec<ChartMessage> {
-        let trace = self.run().trace();
+        let trace = self.0.run().trace();
         let causes: Vec<EventId> = moments
             .iter()
-            .filter_map(|moment| last_heard(self.run(), moment))
+            .filter_map(|moment| last_heard(self.0.run(), moment))
             .collect();
         let is_shown = |at: Micros| parts.iter().any(|(from, to)| (*from..=*to).contains(&at));
         let mut messages = Vec::new();

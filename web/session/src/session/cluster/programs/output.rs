@@ -8,7 +8,7 @@ use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::NodeState;
 use glassraft_world::{EventId, EventKind, NodeEvent};
 
-use crate::session::state::Session;
+use super::Programs;
 
 /// The maximum number of lines that are shown, and of events that are searched for them.
 const MAX_LINES: usize = 40;
@@ -39,12 +39,12 @@ pub struct StrayMessage {
     pub kind: String,
 }
 
-impl Session {
+impl Programs<'_> {
     /// The newest lines up to the shown moment, the newest first, without those that contain one of these texts.
-    pub fn program_lines(&self, hidden: &[&str]) -> Vec<ProgramLine> {
-        let shown = self.playback.frame().events;
+    pub fn lines(&self, hidden: &[&str]) -> Vec<ProgramLine> {
+        let shown = self.0.playback.frame().events;
         let first = EventId(shown.saturating_sub(MAX_SEARCHED));
-        let events = self.run().trace().since(first).rev();
+        let events = self.0.run().trace().since(first).rev();
         let mut lines: Vec<ProgramLine> = Vec::new();
         // The place of the line that each node has written after this one.
         let mut next: BTreeMap<NodeId, usize> = BTreeMap::new();
@@ -82,9 +82,10 @@ impl Session {
     }
 
     /// How the programs of nodes that are down have ended by themselves: the exit status, and what they had printed last.
-    pub fn program_ends(&self) -> Vec<(NodeId, Vec<String>)> {
-        let shown = self.playback.frame().events;
+    pub fn ends(&self) -> Vec<(NodeId, Vec<String>)> {
+        let shown = self.0.playback.frame().events;
         let down = self
+            .0
             .playback
             .frame()
             .nodes
@@ -92,7 +93,7 @@ impl Session {
             .filter(|node| node.state == NodeState::Down);
         let mut ends = BTreeMap::from_iter(down.map(|node| (node.node, Vec::new())));
         let mut known = BTreeSet::new();
-        let events = self.run().trace().since(EventId(0)).rev();
+        let events = self.0.run().trace().since(EventId(0)).rev();
         for (_, event) in events.skip_while(|(id, _)| id.0 >= shown) {
             if known.len() == ends.len() {
                 break;
@@ -123,10 +124,10 @@ impl Session {
 
     /// The last message that each node has just sent to a receiver that does not exist.
     pub fn stray_messages(&self) -> BTreeMap<NodeId, StrayMessage> {
-        let frame = self.playback.frame();
+        let frame = self.0.playback.frame();
         let since = frame.at.saturating_sub(STRAY_SHOWN_US);
         let first = EventId(frame.events.saturating_sub(MAX_SEARCHED));
-        let events = self.run().trace().since(first).rev();
+        let events = self.0.run().trace().since(first).rev();
         let shown = events.skip_while(|(id, _)| id.0 >= frame.events);
         let mut strays = BTreeMap::new();
         for (_, event) in shown.take_while(|(_, event)| event.at >= since) {
@@ -150,11 +151,11 @@ impl Session {
 
     /// The type of a message in the words of the program that has sent it.
     pub fn message_type(&self, sent: EventId) -> Option<String> {
-        self.run().trace().message_type(sent).map(String::from)
+        self.0.run().trace().message_type(sent).map(String::from)
     }
 
     /// A message as its sender has printed it.
     pub fn message_line(&self, sent: EventId) -> Option<String> {
-        self.run().trace().message_line(sent).map(String::from)
+        self.0.run().trace().message_line(sent).map(String::from)
     }
 }

@@ -6,14 +6,15 @@ use glassraft_lessons::scene::recorded_faults;
 use glassraft_run::check::{Explanation, to_explain};
 use glassraft_world::Action;
 
-use crate::session::state::Session;
 use crate::{texts, words};
 
-impl Session {
+use super::Programs;
+
+impl Programs<'_> {
     /// The faults up to the broken promise as a lesson, for `glassraft soak --program`.
     pub fn recorded_test(&self) -> String {
-        let run = self.run();
-        let Some((promise, at)) = to_explain(self.console.observer()) else {
+        let run = self.0.run();
+        let Some((promise, at)) = to_explain(self.0.console.observer()) else {
             let title = texts::violation::test_of_run().to_owned();
             return recorded_faults(run, title, run.now()).to_string();
         };
@@ -24,13 +25,14 @@ impl Session {
 
     /// Whether a user has delayed, dropped or duplicated a message. Such a fault cannot be repeated.
     pub fn has_message_faults(&self) -> bool {
-        let mut taken = self.run().recording().actions.iter();
+        let mut taken = self.0.run().recording().actions.iter();
         taken.any(|taken| matches!(taken.action, Action::Message { .. }))
     }
 
     /// The moments that explain a broken promise, whether the shown moment is before or after it.
     pub(crate) fn explanation(&self) -> Option<Rc<Explanation>> {
-        self.caches
-            .explanation(&self.branches, self.console.observer())
+        self.0
+            .caches
+            .explanation(&self.0.branches, self.0.console.observer())
     }
 }

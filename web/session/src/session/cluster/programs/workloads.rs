@@ -13,7 +13,8 @@ use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
 
 use crate::session::cluster::captions::latest_sentence::Caption;
-use crate::session::state::Session;
+
+use super::Programs;
 
 /// How many events are searched for messages to and from services that are under way.
 const MAX_SEARCHED: u64 = 2_000;
@@ -27,16 +28,16 @@ pub struct ServiceFlight {
     pub message: Rc<ServiceMessage>,
 }
 
-impl Session {
+impl<'a> Programs<'a> {
     /// The checks of a student's program. They have read the whole run, including what follows the shown moment.
-    pub fn program_checks(&self) -> Option<&ProgramChecker> {
-        self.console.observer().programs()
+    pub fn checks(&self) -> Option<&'a ProgramChecker> {
+        self.0.console.observer().programs()
     }
 
     /// Why a promise is broken, if it is at the shown moment.
     pub fn shown_evidence(&self, promise: Promise) -> Option<String> {
-        match self.console.observer().verdict(promise) {
-            Verdict::Violated { at, evidence, .. } if at.0 < self.playback.frame().events => {
+        match self.0.console.observer().verdict(promise) {
+            Verdict::Violated { at, evidence, .. } if at.0 < self.0.playback.frame().events => {
                 Some(without_events(evidence))
             }
             _ => None,
@@ -44,11 +45,12 @@ impl Session {
     }
 
     /// The slowest broadcast of a test that has ended, unless the caption tells of a later fault or request.
-    pub fn slowest_broadcast(&self, caption: Option<&Caption>) -> Option<&Broadcast> {
-        let figures = &self.program_checks()?.figures;
+    pub fn slowest_broadcast(&self, caption: Option<&Caption>) -> Option<&'a Broadcast> {
+        let figures = &self.checks()?.figures;
         let later = caption.filter(|shown| shown.at > figures.until);
         let event = later.and_then(|shown| {
-            self.run()
+            self.0
+                .run()
                 .trace()
                 .get(EventId(shown.events.checked_sub(1)?))
         });
@@ -60,13 +62,14 @@ impl Session {
     }
 
     pub fn spread(&self, request: EventId) -> Option<Spread> {
-        Spread::of(self.run().trace(), request)
+        Spread::of(self.0.run().trace(), request)
     }
 
     /// The messages to and from services that had not arrived at the last shown event.
     pub fn service_flights(&self) -> Vec<ServiceFlight> {
-        let frame = self.playback.frame();
+        let frame = self.0.playback.frame();
         let recent = self
+            .0
             .run()
             .trace()
             .since(EventId(frame.events.saturating_sub(MAX_SEARCHED)));
@@ -88,7 +91,7 @@ impl Session {
 
     /// The console lines that repeat the last test with another topology. They restart all programs, which are told it only after a start.
     pub fn test_with(&self, topology: Topology) -> Option<String> {
-        let mut workload = self.run().frame().last_test.as_deref()?.clone();
+        let mut workload = self.0.run().frame().last_test.as_deref()?.clone();
         workload.maelstrom.topology = topology;
         let clients = clients_line(&workload);
         Some(format!(

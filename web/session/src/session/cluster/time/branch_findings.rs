@@ -3,9 +3,55 @@
 use std::rc::Rc;
 
 use glassraft_console::Console;
-use glassraft_run::{BranchError, BranchId, Branches, DeletedBranch, Run};
+use glassraft_explanation::narration::{Narrator, describe};
+use glassraft_run::{
+    BranchError, BranchId, Branches, ComparisonProgress, DeletedBranch, DivergedRun, Divergence,
+    Replay, Run, RunComparison, compare_nodes, text,
+};
 
-use super::branch_comparison::{BranchComparison, BranchDivergence, BranchFindings};
+use crate::model::CommandError;
+
+use super::branch_comparison::{
+    BranchComparison, BranchDivergence, BranchFindings, BranchTimelines,
+};
+
+/// Hashing or comparing that is under way.
+pub(crate) enum Examination {
+    Hashes {
+        /// The branches that have yet to be hashed, of which the last comes first.
+        remaining: Vec<BranchId>,
+        /// The replay of that last one, once it has begun.
+        replay: Option<Box<Replay>>,
+    },
+    Pair {
+        pair: [BranchId; 2],
+        comparison: Box<RunComparison>,
+        /// The first difference, once it is found. What remains then is to run both branches to their ends.
+        difference: Option<Box<Divergence>>,
+    },
+}
+
+impl Examination {
+    /// The hashing of all branches, beginning with the active one.
+    pub(crate) fn of_hashes(branches: &Branches) -> Self {
+        let others = branches
+            .list()
+            .map(|branch| branch.id)
+            .filter(|id| *id != branches.active());
+        Self::Hashes {
+            remaining: others.chain([branches.active()]).collect(),
+            replay: None,
+        }
+    }
+
+    pub(crate) fn of_pair(branches: &Branches, pair: [BranchId; 2]) -> Result<Self, BranchError> {
+        Ok(Self::Pair {
+            pair,
+            comparison: Box::new(branches.compare(pair[0], pair[1])?),
+            difference: None,
+        })
+    }
+}
 
 /// The findings about one run. Branches are deleted through them, so that no comparison outlives one of its branches.
 #[derive(Default)]
@@ -32,14 +78,77 @@ impl Findings {
         self.has_unchecked_events
     }
 
+    /// Goes on with an examination until `over_budget` returns `true`. Returns whether it has ended and its result is recorded.
+    pub(crate) fn examine(
+        &mut self,
+        examination: &mut Examination,
+        branches: &Branches,
+        mut over_budget: impl FnMut() -> bool,
+    ) -> Result<bool, CommandError> {
+        match examination {
+            Examination::Hashes { remaining, replay } => {
+                while let Some(&branch) = remaining.last() {
+                    let events = branches.get(branch).map(|known| known.head.events);
+                    if events.is_none_or(|count| self.of_branches.hash(branch, count).is_none()) {
+                        let mut hashing = match replay.take() {
+                            Some(begun) => begun,
+                            None => Box::new(branches.replay(branch)?.with_hash()),
+                        };
+                        if !hashing
+                            .advance(&mut over_budget)
+                            .map_err(CommandError::Run)?
+                            .done
+                        {
+                            *replay = Some(hashing);
+                            return Ok(false);
+                        }
+                        if let Some(hash) = hashing.hash() {
+                            self.record_hash(branch, hash.events(), hash.to_string());
+                        }
+                    }
+                    remaining.pop();
+                }
+            }
+            Examination::Pair {
+                pair,
+                comparison,
+                difference,
+            } => {
+                if difference.is_none() {
+                    match comparison
+                        .advance(&mut over_budget)
+                        .map_err(CommandError::Run)?
+                    {
+                        ComparisonProgress::Comparing { .. } => return Ok(false),
+                        ComparisonProgress::Differs(found) => *difference = Some(found),
+                        ComparisonProgress::Same { events } => {
+                            self.record_comparison(*pair, events, None);
+                        }
+                    }
+                }
+                if let Some(found) = difference {
+                    if !comparison.finish(over_budget).map_err(CommandError::Run)? {
+                        return Ok(false);
+                    }
+                    self.record_comparison(
+                        *pair,
+                        found.event.0,
+                        Some(divergence(found, comparison)),
+                    );
+                }
+            }
+        }
+        Ok(true)
+    }
+
     /// Records the trace hash of a branch with this many events, in place of an earlier one.
-    pub(crate) fn record_hash(&mut self, branch: BranchId, events: u64, hash: String) {
+    fn record_hash(&mut self, branch: BranchId, events: u64, hash: String) {
         let hashes = &mut Rc::make_mut(&mut self.of_branches).hashes;
         hashes.retain(|(hashed, ..)| *hashed != branch);
         hashes.push((branch, events, hash));
     }
 
-    pub(crate) fn record_comparison(
+    fn record_comparison(
         &mut self,
         pair: [BranchId; 2],
         common_events: u64,
@@ -77,5 +186,23 @@ impl Findings {
             Rc::make_mut(&mut self.of_branches).deleted = None;
         }
         Ok(())
+    }
+}
+
+/// What the app shows of a difference, once the comparison has run both branches to their ends.
+fn divergence(difference: &Divergence, comparison: &RunComparison) -> BranchDivergence {
+    let [first, second] = comparison.runs();
+    let [one, other] = &difference.sides;
+    let before = &difference.before;
+    let narrate = |side: &DivergedRun| {
+        Narrator::at(before)
+            .narrate(&side.event, before, &side.frame)
+            .unwrap_or_else(|| describe(&side.event))
+    };
+    BranchDivergence {
+        lines: [one, other].map(|side| text::line(difference.event, &side.event)),
+        sentences: [one, other].map(narrate),
+        at_end: compare_nodes(first.frame(), second.frame()),
+        timelines: BranchTimelines::of(one.event.at, [first, second]),
     }
 }

@@ -20,7 +20,10 @@ pub(crate) fn of_lesson(session: &mut Session) -> Option<Video> {
     let scene = session.lesson_view()?;
     let mut shots: Vec<Shot> = Vec::new();
     for (index, pause) in scene.pauses.iter().enumerate() {
-        session.show_pause_at(index).ok()?;
+        session
+            .coursework
+            .show_pause_at(index, &mut session.player)
+            .ok()?;
         let before = index.checked_sub(1).map(|before| scene.pauses[before]);
         let from = match before.filter(|before| before.run == pause.run) {
             Some(before) => moment(before.position),

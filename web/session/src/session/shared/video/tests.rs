@@ -8,7 +8,8 @@ use glassraft_share::Position;
 use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{StepName, VideoSubject};
-use crate::session::shared::work::LessonOpening;
+use crate::session::learn::coursework::Coursework;
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::state::Session;
 use crate::words;
 
@@ -161,7 +162,8 @@ fn a_busy_run_makes_no_longer_video() {
 fn each_lesson_has_a_video_with_all_its_pauses_and_each_question_before_its_answer() {
     let sources = built_in_scenes().map(SceneSource::BuiltIn);
     for source in sources.filter(|source| !source.is_for_several()) {
-        let mut session = Session::open_lesson(source, LessonOpening::Start).expect("it plays");
+        let mut session =
+            Session::from(Coursework::open_lesson(source, LessonOpening::Start).expect("it plays"));
         let scene = session
             .lesson_view()
             .expect("without a clock, it is played at once");

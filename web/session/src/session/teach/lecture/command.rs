@@ -21,8 +21,7 @@ pub enum LectureCommand {
     /// Ask something in place of the sentence above the view, or show that again.
     Ask(Option<Prompt>),
     Form(FormCommand),
-    /// Exchange the run with the one before the last clean start.
-    SwapRuns,
+
     /// The systems side by side have shown their verdicts, or hidden them.
     VerdictsShown(bool),
     /// Open the speaker's window, or close it.

@@ -8,10 +8,10 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
 use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
 
-use crate::model::{Plan, Prompt, Screen, Talk};
+use crate::model::{Draft, Plan, Prompt, Screen, Talk};
 use crate::session::cluster::client_form::{FormCommand, FormState};
+use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::learn::lesson_view::LessonView;
-use crate::session::shared::work::LessonOpening;
 use crate::words::lecture_parts::{Staging, part};
 
 use super::command::{LectureCommand, PlanCommand, Turn};
@@ -23,8 +23,7 @@ const AT_END: LessonOpening = LessonOpening::Pause(usize::MAX, None);
 pub(crate) enum LectureEffect {
     /// Present the stop, and then call [`LectureState::arrive`].
     Show(Box<Stop>),
-    SwapRuns,
-    /// Leave the lecture's run, and then remove the plan, which tells that this run is not the user's own.
+    /// Leave the lecture, and remove its plan.
     End,
 }
 
@@ -112,7 +111,7 @@ impl LectureState {
             LectureCommand::Plan(plan) => return self.execute_plan(plan, now_ms),
             LectureCommand::TurnOnwards(turn) => return self.turn_onwards(turn, scene),
             LectureCommand::TurnBackwards(turn) => return self.turn_backwards(turn),
-            LectureCommand::SwapRuns => return Ok(Some(LectureEffect::SwapRuns)),
+
             LectureCommand::ToggleBlank => self.blank = !self.blank,
             LectureCommand::Ask(prompt) => self.prompt = prompt.map(Rc::new),
             LectureCommand::Form(change) => Rc::make_mut(&mut self.form).execute(change),
@@ -202,7 +201,7 @@ impl LectureState {
         let stage = match Staging::of(&part(plan, index))? {
             Some(staging) if !staging.lesson.is_for_several() => Stage::Lesson(staging, opening),
             Some(staging) => Stage::Cover(Screen::SideBySide(Rc::new(staging.lesson))),
-            None => Stage::Cover(Screen::Run),
+            None => Stage::Cover(Screen::Slide),
         };
         Ok(Some(LectureEffect::Show(Box::new(Stop {
             stage,
@@ -263,11 +262,11 @@ impl LectureState {
         self.talk.plan = plan;
     }
 
-    /// Drops all that was about the run that has just been replaced.
-    pub(crate) fn forget_run(&mut self) {
+    /// Drops all that was about the run that has just been replaced, and puts what was typed for the new one into the form.
+    pub(crate) fn change_run(&mut self, draft: Draft) {
         self.talk.shows_takeaway = false;
         self.talk.earlier = Vec::new();
-        Rc::make_mut(&mut self.form).execute(FormCommand::CLEAR);
+        Rc::make_mut(&mut self.form).execute(FormCommand::Edit(draft));
         self.close_prompt();
     }
 
@@ -288,7 +287,7 @@ fn show_lesson(
     let staging = Staging {
         lesson: SceneSource::BuiltIn(lesson),
         table: None,
-        screen: Screen::Run,
+        screen: Screen::Lesson,
     };
     LectureEffect::Show(Box::new(Stop {
         stage: Stage::Lesson(staging, opening),

@@ -11,7 +11,8 @@ use crate::words::workloads::{dependency, transaction};
 #[component]
 pub(crate) fn Cycle() -> Html {
     let store = use_store();
-    let Some(cycle) = store.query(|session| session.program_checks()?.transactions.cycle.clone())
+    let Some(cycle) =
+        store.query(|session| session.programs().checks()?.transactions.cycle.clone())
     else {
         return html! {};
     };

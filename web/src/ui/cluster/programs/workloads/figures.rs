@@ -40,7 +40,7 @@ pub(crate) fn TestFigures() -> Html {
     });
     let challenge = use_state_eq(|| 0);
     let copy = use_memo(time, |_| {
-        store.query(|session| Some(session.program_checks()?.figures.clone()))
+        store.query(|session| Some(session.programs().checks()?.figures.clone()))
     });
     let Some(figures) = (*copy).as_ref().filter(|all| all.operations > 0) else {
         return html! {};
@@ -198,7 +198,8 @@ fn try_others(store: &Store) -> Html {
     let acting = store.clone();
     let on_select = Callback::from(move |index: usize| {
         let topology = Topology::ALL.get(index.wrapping_sub(1));
-        let lines = topology.and_then(|chosen| acting.query(|session| session.test_with(*chosen)));
+        let lines = topology
+            .and_then(|chosen| acting.query(|session| session.programs().test_with(*chosen)));
         if let Some((node, text)) = NodeId::new(1).zip(lines) {
             acting.send(SessionCommand::RunLine(node, text));
         }

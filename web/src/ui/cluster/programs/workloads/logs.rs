@@ -121,7 +121,7 @@ pub(crate) fn Logs() -> Html {
     let store = use_store();
     let events = use_view(|view| view.throttled.frame.events);
     let found = store.query(|session| {
-        let all = &session.program_checks()?.kafka;
+        let all = &session.programs().checks()?.kafka;
         let anomaly = all.anomaly.as_ref().filter(|(.., at)| at.0 < events);
         let offset_in = |key: &String| {
             anomaly
@@ -137,7 +137,7 @@ pub(crate) fn Logs() -> Html {
         Some((
             shown.collect::<Vec<_>>(),
             logs.len(),
-            session.shown_evidence(Promise::OrderedLogs),
+            session.programs().shown_evidence(Promise::OrderedLogs),
         ))
     });
     let Some((excerpts, count, evidence)) = found else {

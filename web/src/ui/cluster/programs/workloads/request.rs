@@ -45,7 +45,9 @@ pub(crate) fn Request(props: &RequestProps) -> Html {
             view.nodes(),
         )
     });
-    let found = use_memo(searched, |_| store.query(|session| session.spread(event)));
+    let found = use_memo(searched, |_| {
+        store.query(|session| session.programs().spread(event))
+    });
     let chosen = use_state_eq(|| None::<Party>);
     let place = use_node_ref();
     let size = use_size(&place);

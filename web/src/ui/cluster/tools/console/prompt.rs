@@ -7,7 +7,9 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::session::{Session, SessionCommand, Store, use_store, use_view};
-use crate::ui::shared::kept_state::{exchange, use_kept, use_kept_state};
+use crate::ui::shared::kept_state::{
+    exchange, keep_unfinished, unfinished, use_kept, use_kept_state,
+};
 use crate::ui::shared::widgets::Select;
 use crate::{browser, texts, words};
 
@@ -97,17 +99,19 @@ pub(super) fn Prompt() -> Html {
     }
 }
 
-/// The reference for the input, which takes over the unfinished line after a change of language.
+/// The reference for the input. Each run keeps its unfinished line, also across a change of language or a visit to another screen.
 #[hook]
 fn use_input() -> NodeRef {
+    const LINES: &str = "console lines";
     let input = use_node_ref();
     let kept = use_kept();
-    use_effect_with(input.clone(), move |mounted| {
+    let run = use_view(|view| view.run_key);
+    use_effect_with((input.clone(), run), move |(mounted, _)| {
         if let Some(new) = mounted.cast::<HtmlTextAreaElement>()
-            && let Some((language, old)) = exchange(&kept, INPUT, (texts::language(), new.clone()))
-            && language != texts::language()
+            && let Some((earlier_run, old)) = exchange(&kept, INPUT, (run, new.clone()))
         {
-            new.set_value(&old.value());
+            keep_unfinished(&kept, LINES, earlier_run, old.value());
+            new.set_value(&unfinished::<String>(&kept, LINES, run).unwrap_or_default());
             fit(&new);
         }
     });

@@ -101,7 +101,7 @@ struct Table {
 }
 
 fn revisions(store: &Store, key: &Key, on_leave: &Callback<()>) -> Option<Table> {
-    let (node, history) = store.query(|session| session.key_history(key))?;
+    let (node, history) = store.query(|session| session.keys().versions(key))?;
     let view = store.view();
     let holder = view.frame.node(node)?;
     let rows = history.versions.iter().enumerate().map(|(place, KeyVersion { version, event, at })| {
@@ -137,7 +137,7 @@ fn revisions(store: &Store, key: &Key, on_leave: &Callback<()>) -> Option<Table>
 }
 
 fn values(store: &Store, key: &Key, on_leave: &Callback<()>) -> Option<Table> {
-    let (node, all) = store.query(|session| session.value_history(str::from_utf8(key).ok()?))?;
+    let (node, all) = store.query(|session| session.keys().values(str::from_utf8(key).ok()?))?;
     let view = store.view();
     let rows = all.iter().take(MAX_VALUES).enumerate().map(|(place, former)| {
         let text = former.value.as_deref().map(str::as_bytes);

@@ -21,9 +21,9 @@ pub(crate) fn ProgramOutput() -> Html {
             .map(str::trim)
             .filter(|text| !text.is_empty())
             .collect();
-        store.query(|session| session.program_lines(&hidden))
+        store.query(|session| session.programs().lines(&hidden))
     };
-    let has_printed = || store.query(|session| !session.program_lines(&[]).is_empty());
+    let has_printed = || store.query(|session| !session.programs().lines(&[]).is_empty());
     let on_hide = callback(&hidden, |hidden, event: InputEvent| {
         hidden.set(event.target_unchecked_into::<HtmlInputElement>().value());
     });

@@ -15,7 +15,7 @@ const MAX_CAUSES: usize = 16;
 
 pub(super) fn details(store: &Store, context: &EventContext) -> Html {
     let detail =
-        (!context.playing).then(|| store.query(|session| session.event_detail(context.shown)));
+        (!context.playing).then(|| store.query(|session| session.events().detail(context.shown)));
     let content = match detail {
         // The details change too fast to be read while the run plays.
         None => html! { <p class="empty">{ texts::event_list::pause_first() }</p> },

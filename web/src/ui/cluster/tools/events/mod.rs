@@ -29,7 +29,7 @@ pub(crate) fn Events() -> Html {
     let heartbeats = use_kept_state("heartbeats in events", false);
     let has_heartbeats = *heartbeats || filter.message.is_some();
     let choose_heartbeats = heartbeats.setter();
-    let listed = store.query(|session| session.filter_events(&filter, has_heartbeats));
+    let listed = store.query(|session| session.events().filter(&filter, has_heartbeats));
     let rows = use_rows(listed.total, false, listed.shown_index);
     let choose = use_callback(filter.setter(), |chosen, set| set.set(chosen));
     let page = isize::try_from(rows.drawn.len().saturating_sub(3)).unwrap_or(1);
@@ -46,7 +46,7 @@ pub(crate) fn Events() -> Html {
         };
         event.prevent_default();
         event.stop_propagation();
-        if let Some(id) = store.query(|session| session.neighbour(steps)) {
+        if let Some(id) = store.query(|session| session.events().neighbour(steps)) {
             store.send(SessionCommand::GoTo(id.0 + 1));
         }
     });
@@ -99,7 +99,7 @@ pub(crate) fn Events() -> Html {
 fn body(store: &crate::session::Store, rows: &VisibleRows, context: &EventContext) -> Html {
     let shown = context.shown;
     let first = rows.drawn.start;
-    let drawn = store.query(|session| session.event_rows(rows.drawn.clone()));
+    let drawn = store.query(|session| session.events().rows(rows.drawn.clone()));
     let row = |(index, row): (usize, EventRow)| {
         let events = row.id.0 + 1;
         let onclick = store.on_click(SessionCommand::GoTo(events));

@@ -31,6 +31,7 @@ pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
         };
         Some((invitation.node, lines(invitation), free))
     });
+    let node = offered.as_ref().map(|(node, ..)| node.number().to_string());
     let label = offered.and_then(|(node, [what, why], free)| {
         node_hint(&props.layout, node.index(), [&what, &why], free)
     });
@@ -45,7 +46,9 @@ pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
     html! {
         <g>
             if let Some(label) = label {
-                <g class="invitation" role="button" tabindex="0" data-testid="invitation" {onclick} {onkeydown}>{ label }</g>
+                <g class="invitation" role="button" tabindex="0" data-testid="invitation" data-node={node} {onclick} {onkeydown}>
+                    { label }
+                </g>
             }
         </g>
     }

@@ -13,7 +13,7 @@ use glassraft_world::{EventId, MAX_NODES, Service, SystemKind, Topology};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{Session, SessionCommand, View, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
 use crate::texts::{phrase, workloads};
 use crate::ui::cluster::views::geometry::Point;
@@ -70,7 +70,7 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
     let frame = &view.throttled.frame;
     // The figures are those of the newest moment.
     let measured = store.query(|session| {
-        let figures = &session.program_checks()?.figures;
+        let figures = &session.programs().checks()?.figures;
         let all = &figures.broadcasts;
         if !is_live {
             return None;
@@ -217,7 +217,9 @@ fn MeshFlights(props: &MeshFlightsProps) -> Html {
     let MeshFlightsProps { places, on_point } = props;
     let store = use_store();
     let (events, now) = use_view(|view| (view.frame.events, view.now));
-    let of_services = use_memo(events, |_| store.query(Session::service_flights));
+    let of_services = use_memo(events, |_| {
+        store.query(|session| session.programs().service_flights())
+    });
     let view = store.view();
     let flights = view.frame.in_flight.by_age();
     let calls = of_services
@@ -245,7 +247,7 @@ fn MeshFlights(props: &MeshFlightsProps) -> Html {
             .node(flight.packet.from)
             .zip(places.node(flight.packet.to))?;
         let kind = (count <= MAX_NAMED)
-            .then(|| store.query(|session| session.message_type(flight.sent)))
+            .then(|| store.query(|session| session.programs().message_type(flight.sent)))
             .flatten();
         Some(mark(
             flight.sent,

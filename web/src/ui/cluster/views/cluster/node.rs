@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
+use glassraft_lessons::scene::Deed;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -43,6 +44,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let (look, voice, system) =
         use_view(move |view| (appearance(view, id), view.voice, view.setup.system_kind()));
     let unknown_role = use_view(move |view| unknown_role(view, id));
+    let toggles = use_view(move |view| toggles(view, id));
     let store = use_store();
     let named = use_named();
     let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
@@ -57,7 +59,8 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             *names_only,
         ),
     };
-    let label = NodeLabel::new(&look, role, term, layout);
+    let mut label = NodeLabel::new(&look, role, term, layout);
+    label.toggles = toggles;
     let shape = match look.state {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
@@ -80,7 +83,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             transform={format!("translate({:.1} {:.1})", center.x, center.y)} {oncontextmenu}>
             { head.background(onmore.clone()) }
             <g class={classes!("node", look.state_name(), look.outdated.then_some("outdated"))} tabindex="0" role="button"
-                aria-label={screen_reader_label(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
+                aria-label={screen_reader_label(&look, voice, system, &label, (cut_off_with(layout, id), catalog))}
                 data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
                 data-term={look.term.to_string()} data-commit={look.commit.to_string()}
                 data-applied={look.applied.to_string()} data-last={look.last.to_string()}
@@ -90,6 +93,12 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             { head.texts(onmore) }
         </g>
     }
+}
+
+/// Whether a click crashes or restarts the node, and does nothing else that a lesson has invited the learner to.
+fn toggles(view: &View, id: NodeId) -> bool {
+    view.invitation()
+        .is_none_or(|it| it.node != id || matches!(it.deed, Deed::Crash | Deed::Restart))
 }
 
 /// How a node looks at the shown moment; `None` if there is no such node.
@@ -162,11 +171,11 @@ fn screen_reader_label(
     look: &NodeAppearance,
     voice: Voice,
     system: SystemKind,
-    lines: &[&str],
+    label: &NodeLabel,
     (side, catalog): (Option<String>, &str),
 ) -> String {
     let has_role = system != SystemKind::Maelstrom || look.reports_role;
-    let mut said = vec![lines.join(" ")];
+    let mut said = vec![label.texts().join(" ")];
     let state = words::views::role(voice, system, look.state);
     for role in [&*role(look, voice, system), state] {
         if has_role && !said.iter().any(|part| part.contains(role)) {
@@ -178,6 +187,10 @@ fn screen_reader_label(
         said.extend((!catalog.is_empty()).then(|| catalog.to_owned()));
         said.push(words::views::spoken_log(system, look.facts()));
     }
-    said.extend(words::views::click_hint(look.state).map(str::to_owned));
+    said.extend(
+        words::views::click_hint(look.state)
+            .filter(|_| label.toggles)
+            .map(str::to_owned),
+    );
     texts::series(said).text()
 }

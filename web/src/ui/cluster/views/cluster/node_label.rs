@@ -56,6 +56,8 @@ pub(super) struct NodeLabel {
     name: String,
     role: Option<Line>,
     term: Option<Line>,
+    /// Whether a click crashes or restarts the node. It does not while a lesson invites the learner to do something else there.
+    pub(super) toggles: bool,
 }
 
 impl NodeLabel {
@@ -95,6 +97,7 @@ impl NodeLabel {
             name: look.node.to_string(),
             role,
             term,
+            toggles: true,
         }
     }
 
@@ -118,7 +121,7 @@ impl NodeLabel {
 
     /// Draws the role and the term. While the user points at the node, a hint about what a click does replaces them.
     pub(super) fn details(&self, look: &NodeAppearance) -> Html {
-        let action = words::views::click_action(look.state);
+        let action = words::views::click_action(look.state).filter(|_| self.toggles);
         let has_two_lines = self.role.is_some() && self.term.is_some();
         let hints = action.into_iter().flat_map(|action| {
             let lead = has_two_lines.then(texts::views::click);

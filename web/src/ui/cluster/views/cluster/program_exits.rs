@@ -7,7 +7,7 @@ use glassraft_run::NodeState;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{Session, use_store, use_view};
+use crate::session::{use_store, use_view};
 use crate::ui::shared::widgets::px;
 use crate::words::beginning;
 
@@ -41,7 +41,7 @@ pub(super) fn ProgramExits(props: &ProgramExitsProps) -> Html {
             .then_some((view.throttled.branch, down))
     });
     let ends = use_memo(shown, |shown| match shown {
-        Some(_) => store.query(Session::program_ends),
+        Some(_) => store.query(|session| session.programs().ends()),
         None => Vec::new(),
     });
     let layout = &props.layout;

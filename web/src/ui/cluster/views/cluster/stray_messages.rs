@@ -8,7 +8,7 @@ use glassraft_component::component;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{STRAY_SHOWN_US, Session, StrayMessage, use_store, use_view};
+use crate::session::{STRAY_SHOWN_US, StrayMessage, use_store, use_view};
 use crate::ui::cluster::views::node_and_message_shapes::cross;
 use crate::ui::cluster::views::text_width::letters;
 use crate::ui::shared::widgets::px;
@@ -29,7 +29,7 @@ pub(super) fn StrayMessages(props: &StrayMessagesProps) -> Html {
         has_programs.then_some(view.frame.events)
     });
     let strays = use_memo(shown, |shown| match shown {
-        Some(_) => store.query(Session::stray_messages),
+        Some(_) => store.query(|session| session.programs().stray_messages()),
         None => BTreeMap::new(),
     });
     let last: Option<Micros> = strays.values().map(|stray| stray.at).max();

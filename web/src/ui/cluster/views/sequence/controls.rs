@@ -119,7 +119,7 @@ fn handler<E: 'static>(
 /// The number of events at the end of an event's step. A lesson does not go beyond what it has shown.
 fn moment_of(store: &Store, event: u64) -> u64 {
     let view = store.view();
-    let end = store.query(|session| session.end_of_step(event));
+    let end = store.query(|session| session.events().end_of_step(event));
     match view.throttled.lesson {
         Some(_) => end.min(view.frame.events),
         None => end,

@@ -102,7 +102,10 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
             events: session.run().trace().len(),
             at: session.end(),
         });
-        (session.chart(shows_all), newest.unwrap_or(seen.now))
+        (
+            session.events().chart(shows_all),
+            newest.unwrap_or(seen.now),
+        )
     });
     let layout = use_memo((size, kind, chart.parties(end.events)), |(.., parties)| {
         Layout::new(size, kind, parties.clone())

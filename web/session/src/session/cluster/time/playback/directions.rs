@@ -23,9 +23,12 @@ pub(crate) struct Directions {
     pub(crate) noticed_at: Option<Micros>,
     /// Whether the user waits for time to pass, even if nothing is under way.
     pub(crate) is_waited_for: bool,
+    /// Whether playing stops at each outcome until the user goes on.
+    pub(crate) holds_at_outcomes: bool,
 }
 
 /// A recorded run that is explained at its pauses, so its captions stay only briefly.
+#[derive(Clone)]
 pub(crate) struct Script {
     /// The moment at which playing has to pause next.
     pub(crate) stop: Option<Position>,

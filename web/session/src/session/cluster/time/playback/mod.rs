@@ -1,16 +1,26 @@
 //! The one owner of the shown moment, the schedule of what comes next, the pace and the caption.
 //!
 //! [`Playback`] knows a run and a console, but no session. Whatever a lesson, a task or a live cluster asks of it comes as plain
-//! [`Directions`], and what the session has to do in turn is returned as a [`Halt`].
+//! [`Directions`], and what is left to do in turn is returned as a [`Halt`] or a [`StepEnd`].
 //!
-//! - this file: jumps and steps to another moment;
+//! - this file: jumps to another moment;
+//! - `stepping.rs` and `outcomes.rs`: steps to the next or the previous event, which `step_animation.rs` animates, and to an outcome;
+//! - `advancing.rs`: running on to a step that has yet to happen, along with the console's commands;
 //! - `schedule.rs`: the phases and outcomes of the run, including those that a copy has found ahead of it;
 //! - `telling.rs`: which of them is the caption, which `told.rs` holds;
-//! - `playing.rs`: moving on in real time, so that each phase lasts until its caption has been read.
+//! - `playing.rs`: moving on in real time, so that each phase lasts until its caption has been read;
+//! - `phases.rs` and `holding.rs`: moving from phase to phase, and stopping at each outcome, as a lecturer does.
 
+mod advancing;
 mod directions;
+mod hold;
+mod holding;
+mod outcomes;
+mod phases;
 mod playing;
 mod schedule;
+mod step_animation;
+mod stepping;
 mod telling;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
@@ -18,6 +28,7 @@ mod told;
 
 pub(crate) use directions::{Directions, Script};
 pub(crate) use playing::{Halt, Source};
+pub(crate) use stepping::{StepEnd, StepSearch};
 pub(crate) use told::Told;
 
 use std::rc::Rc;
@@ -36,7 +47,9 @@ use crate::session::cluster::captions::latest_sentence::Caption;
 use crate::session::cluster::captions::narration::{caption_at, narrate};
 use crate::session::cluster::replies::REPLY_SHOWN_US;
 
+use hold::Hold;
 use schedule::Schedule;
+use step_animation::Glide;
 
 use super::shown_moment::Picture;
 use super::wait::Wait;
@@ -54,6 +67,10 @@ pub(crate) struct Playback {
     copy: Option<Box<Replay>>,
     /// Whether the moments are the pictures of a video.
     is_filmed: bool,
+    /// The step that is being animated.
+    glide: Option<Glide>,
+    hold: Hold,
+    has_stepped: bool,
 }
 
 impl Playback {
@@ -67,6 +84,9 @@ impl Playback {
             wait: Wait::default(),
             copy: None,
             is_filmed: false,
+            glide: None,
+            hold: Hold::default(),
+            has_stepped: false,
         }
     }
 
@@ -75,6 +95,7 @@ impl Playback {
         self.wait = Wait::default();
         self.schedule = Schedule::default();
         self.copy = None;
+        self.glide = None;
     }
 
     pub(crate) fn picture(&self) -> &Picture {
@@ -132,14 +153,11 @@ impl Playback {
         &self.told
     }
 
-    pub(crate) fn schedule(&self) -> &Schedule {
-        &self.schedule
-    }
-
     /// Shows another moment, about which nothing has been told yet.
     fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
         self.picture.replace(frame, now, caption);
         self.told = Told::default();
+        self.hold = Hold::default();
     }
 
     /// Jumps to a frame, at its own time if `at` is `None`. This ends any wait.
@@ -263,7 +281,7 @@ impl Playback {
     }
 
     /// Shows all events up to and including this one, with which a step ends.
-    pub(crate) fn show_step(&mut self, run: &Run, by: StepBy, id: EventId) {
+    fn show_step(&mut self, run: &Run, by: StepBy, id: EventId) {
         let events = run.trace().since(EventId(self.picture.frame.events));
         for (_, event) in events.take_while(|(each, _)| *each <= id) {
             self.picture.apply(run.trace(), event, true);
@@ -316,7 +334,7 @@ impl Playback {
 
     /// Shows a moment that the animation of a step passes through. The narrator does not see it, and the moment is as live
     /// as the one at which the step began.
-    pub(crate) fn show_in_passing(&mut self, frame: Frame, at: Micros) {
+    fn show_in_passing(&mut self, frame: Frame, at: Micros) {
         self.picture.frame = frame;
         self.picture.now = at;
     }
@@ -347,7 +365,7 @@ impl Playback {
 
     /// A copy of the active branch that is repeated up to `at`. It continues the kept copy if that
     /// still has the events after the shown moment.
-    pub(crate) fn take_copy(&mut self, run: &Run, at: Micros) -> Result<Box<Replay>, CommandError> {
+    fn take_copy(&mut self, run: &Run, at: Micros) -> Result<Box<Replay>, CommandError> {
         let shown = self.picture.frame.events;
         let actions = &run.recording().actions;
         let last = self.copy.take().filter(|copy| {
@@ -361,11 +379,6 @@ impl Playback {
         };
         copy.extend_to(at);
         Ok(copy)
-    }
-
-    /// Keeps a copy that was taken, so that the next one need not start from the beginning.
-    pub(crate) fn keep_copy(&mut self, copy: Box<Replay>) {
-        self.copy = Some(copy);
     }
 
     /// Drops the kept copy, because the run goes on by itself or another branch is active.

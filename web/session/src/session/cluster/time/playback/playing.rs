@@ -34,7 +34,7 @@ pub(crate) struct Source<'a> {
     pub(crate) directions: &'a Directions,
 }
 
-/// Why playback has paused the run, where the session has to do something about it.
+/// Why playback has paused the run, where its caller has to do something about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Halt {
     /// The stop of the script has been reached.
@@ -43,7 +43,7 @@ pub(crate) enum Halt {
     AtViolation,
 }
 
-type Played = Result<Option<Halt>, CommandError>;
+pub(super) type Played = Result<Option<Halt>, CommandError>;
 
 impl Playback {
     /// Plays for `passed_ms` of real time. Later frames do not make up for the time that is lost once `over_budget` returns `true`.
@@ -59,16 +59,34 @@ impl Playback {
         } else {
             speed
         };
-        let Some(flight_ms) = speed.flight_ms() else {
-            self.pass(passed_ms);
-            return self.play_at_full_speed(source, over_budget);
-        };
         if self.waits_for_captions(source.branches, source.directions, speed) {
             return self.play_in_legs(source, speed, passed_ms, over_budget);
         }
         self.pass(passed_ms);
+        let mut limit = Micros::MAX;
+        if self.may_hold(source) {
+            // A single animation frame could otherwise pass the outcome.
+            if !self.look_ahead(source.branches, source.directions, over_budget) {
+                return Ok(None);
+            }
+            self.tell(source.branches, source.directions, speed, true);
+            limit = self
+                .end_of_caption(source, speed)
+                .filter(|end| *end > self.now())
+                .unwrap_or(limit);
+        }
+        if self.stop_at_outcome(source) {
+            return Ok(None);
+        }
+        let Some(flight_ms) = speed.flight_ms() else {
+            return self.play_at_full_speed(source, limit, over_budget);
+        };
         let passed_us = whole_us(passed_ms * US_PER_MS * self.usual_pace(source, flight_ms));
-        self.move_to(source, self.now() + passed_us.max(1), over_budget)
+        self.move_to(
+            source,
+            limit.min(self.now() + passed_us.max(1)),
+            over_budget,
+        )
     }
 
     /// Lets real time pass, in which the caption is read.
@@ -93,22 +111,6 @@ impl Playback {
         self.told.coming.is_some() && self.schedule.horizon(branches, self.shown()).is_none()
     }
 
-    /// Goes to the beginning of the next phase, or to the outcome after the last one.
-    pub(crate) fn skip_phase(&mut self, source: &mut Source<'_>, speed: Speed) -> Played {
-        if self.told.coming.is_none() {
-            return Ok(None);
-        }
-        self.look_ahead(source.branches, source.directions, || false);
-        let Some(end) = self.end_of_caption(source, speed) else {
-            return Ok(None);
-        };
-        self.wait.cancel();
-        let halt = self.move_to(source, end, || false)?;
-        self.told.unread_ms = 0.0;
-        self.tell(source.branches, source.directions, speed, true);
-        Ok(halt)
-    }
-
     /// Whether time passes for the console's commands though the run is paused.
     pub(crate) fn serves_console(&self, console: &Console) -> bool {
         let is_asked =
@@ -121,21 +123,31 @@ impl Playback {
         !self.live || directions.stop().is_some()
     }
 
+    /// Plays as far as the budget allows, but not beyond the time `limit`.
     fn play_at_full_speed(
         &mut self,
         source: &mut Source<'_>,
+        limit: Micros,
         over_budget: impl Fn() -> bool + Copy,
     ) -> Played {
         let start = self.now();
         if self.plays_recording(source.directions) {
-            return self.play_recorded(source, start + MAX_SPEED_FRAME_US / 4, over_budget);
+            return self.play_recorded(
+                source,
+                limit.min(start + MAX_SPEED_FRAME_US / 4),
+                over_budget,
+            );
         }
         let mut halt = None;
         while !over_budget()
             && !self.wait.is_pause_requested()
-            && self.now() < start + MAX_SPEED_FRAME_US
+            && self.now() < limit.min(start + MAX_SPEED_FRAME_US)
         {
-            halt = self.play_live(source, self.now() + MAX_SPEED_STEP_US, over_budget);
+            halt = self.play_live(
+                source,
+                limit.min(self.now() + MAX_SPEED_STEP_US),
+                over_budget,
+            );
         }
         Ok(halt)
     }
@@ -150,6 +162,9 @@ impl Playback {
         let served_console = self.serves_console(source.console);
         while self.look_ahead(source.branches, source.directions, over_budget) {
             self.tell(source.branches, source.directions, speed, true);
+            if self.stop_at_outcome(source) {
+                return Ok(None);
+            }
             let (end, spent_ms) = self.plan_leg(source, speed, left_ms);
             let halt = self.move_to(source, end, over_budget)?;
             self.pass(spent_ms);
@@ -210,7 +225,7 @@ impl Playback {
     }
 
     /// The time at which another caption is due. If looking ahead has found none yet, this is the time that it has reached.
-    fn end_of_caption(&self, source: &Source<'_>, speed: Speed) -> Option<Micros> {
+    pub(super) fn end_of_caption(&self, source: &Source<'_>, speed: Speed) -> Option<Micros> {
         let horizon = self.schedule.horizon(source.branches, self.shown())?;
         match self.next_caption_at(source.branches, source.directions, speed) {
             Some(at) if at <= horizon => Some(at),
@@ -291,7 +306,7 @@ impl Playback {
     }
 
     /// Moves on to a time, or until a wait ends or the run has to pause.
-    fn move_to(
+    pub(super) fn move_to(
         &mut self,
         source: &mut Source<'_>,
         at: Micros,

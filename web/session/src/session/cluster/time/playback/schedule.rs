@@ -12,7 +12,7 @@ use glassraft_share::Position;
 ///
 /// Queries have only a shared reference, so the state is in a cell. A caller must drop the stories before it asks for them again.
 #[derive(Default)]
-pub(crate) struct Schedule(RefCell<Option<Known>>);
+pub(super) struct Schedule(RefCell<Option<Known>>);
 
 struct Known {
     branch: BranchId,
@@ -39,7 +39,7 @@ impl Schedule {
     }
 
     /// The stories of what has really happened in a branch, at least in its first `events` events.
-    pub(crate) fn recorded(&self, branch: BranchId, run: &Run, events: u64) -> RefMut<'_, Stories> {
+    pub(super) fn recorded(&self, branch: BranchId, run: &Run, events: u64) -> RefMut<'_, Stories> {
         RefMut::map(self.known(branch, run, events), |known| &mut known.recorded)
     }
 

@@ -34,6 +34,10 @@ impl Playback {
         speed: Speed,
         is_moving: bool,
     ) {
+        // A step is on its way to another moment.
+        if self.is_gliding() {
+            return;
+        }
         let shown = self.shown();
         let holding = self.holding_outcome(branches, directions);
         self.told
@@ -90,7 +94,7 @@ impl Playback {
     }
 
     /// Whether the user's own actions have an outcome that is still to come.
-    pub(crate) fn awaits_outcome(&self, branches: &Branches, directions: &Directions) -> bool {
+    pub(super) fn awaits_outcome(&self, branches: &Branches, directions: &Directions) -> bool {
         let shown = self.shown();
         let has_acted = directions
             .first_own_event
@@ -134,6 +138,32 @@ impl Playback {
             .into_iter()
             .chain(outcome_at)
             .min()
+    }
+
+    /// The time of the latest phase or outcome before the shown time, if the run is told in phases.
+    pub(super) fn previous_caption_at(
+        &self,
+        branches: &Branches,
+        directions: &Directions,
+        speed: Speed,
+    ) -> Option<Micros> {
+        self.coming(branches, directions, speed)?;
+        let shown = self.shown();
+        let selection = self.selection(branches, directions, speed);
+        let stories = self.schedule.stories(branches, shown.events);
+        let mut begun = stories.phases().until(shown.events, shown.at);
+        let phase = begun.find(|phase| phase.at < shown.at && selection.includes(&stories, phase));
+        let is_own = |outcome: &&Rc<Outcome>| {
+            selection
+                .first_own_event
+                .is_some_and(|first| outcome.events > first)
+        };
+        let outcome = stories
+            .outcomes()
+            .all()
+            .filter(is_own)
+            .rfind(|outcome| outcome.at < shown.at);
+        phase.map(|it| it.at).max(outcome.map(|it| it.at))
     }
 
     /// The stages of the phases up to the next outcome, rest or recorded action. A script keeps them to itself.

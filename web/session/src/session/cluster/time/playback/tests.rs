@@ -2,7 +2,8 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::Console;
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::stop::{Meter, Stop, next_stop};
+use glassraft_explanation::story::{Stage, Topic};
 use glassraft_run::{Branches, Run};
 use glassraft_world::Setup;
 
@@ -10,19 +11,21 @@ use crate::model::Speed;
 use crate::session::cluster::first_run::TEXTBOOK_SEEDS;
 use crate::session::cluster::time::pace::Pace;
 
+use super::advancing::begin_write;
+use super::step_animation::GlideTarget;
 use super::*;
 
 const FRAME_MS: f64 = 50.0;
 const FAILOVER: [Stage; 4] = [Stage::Timers, Stage::Candidate, Stage::Votes, Stage::Winner];
 
-struct Player {
+struct Bench {
     playback: Playback,
     branches: Branches,
     console: Console,
     directions: Directions,
 }
 
-impl Player {
+impl Bench {
     /// A cluster of etcd that has a leader and is at rest.
     fn new() -> Self {
         let mut run = Run::new(Setup::default(), TEXTBOOK_SEEDS[0]).unwrap();
@@ -92,39 +95,39 @@ impl Player {
 
 #[test]
 fn the_coming_phases_are_found_over_several_frames_while_the_run_stays_where_it_is() {
-    let mut player = Player::new();
-    player.submit("kill leader");
-    let shown = player.playback.shown();
-    assert_eq!(player.playback.told().coming, Some(Vec::new()));
-    let (coming, frames) = player.coming();
+    let mut bench = Bench::new();
+    bench.submit("kill leader");
+    let shown = bench.playback.shown();
+    assert_eq!(bench.playback.told().coming, Some(Vec::new()));
+    let (coming, frames) = bench.coming();
     assert_eq!(coming, FAILOVER);
     assert!(frames > 1);
-    let run = player.branches.run();
+    let run = bench.branches.run();
     assert_eq!((run.trace().len(), run.now()), (shown.events, shown.at));
-    assert_eq!(player.playback.shown(), shown);
+    assert_eq!(bench.playback.shown(), shown);
 }
 
 #[test]
 fn an_action_discards_what_was_known() {
-    let mut player = Player::new();
-    player.submit("kill leader");
-    player.coming();
-    player.submit("kill all");
-    assert_eq!(player.coming().0, []);
+    let mut bench = Bench::new();
+    bench.submit("kill leader");
+    bench.coming();
+    bench.submit("kill all");
+    assert_eq!(bench.coming().0, []);
 }
 
 #[test]
 fn the_run_is_never_ahead_of_the_picture_with_or_without_a_budget() {
     for has_budget in [true, false] {
-        let mut player = Player::new();
-        player.submit("kill leader");
+        let mut bench = Bench::new();
+        bench.submit("kill leader");
         let mut stages = Vec::new();
-        while player.playback.told().outcome.is_none() {
-            player.play_frame(has_budget);
-            let run = player.branches.run();
-            let shown = player.playback.shown();
+        while bench.playback.told().outcome.is_none() {
+            bench.play_frame(has_budget);
+            let run = bench.branches.run();
+            let shown = bench.playback.shown();
             assert_eq!((run.trace().len(), run.now()), (shown.events, shown.at));
-            stages.extend(player.stage());
+            stages.extend(bench.stage());
         }
         stages.dedup();
         assert_eq!(stages[1..], FAILOVER, "with a budget: {has_budget}");
@@ -133,31 +136,31 @@ fn the_run_is_never_ahead_of_the_picture_with_or_without_a_budget() {
 
 #[test]
 fn skipping_goes_from_phase_to_phase_and_ends_at_the_outcome() {
-    let mut player = Player::new();
-    player.submit("kill leader");
+    let mut bench = Bench::new();
+    bench.submit("kill leader");
     let stages = [(); 6].map(|()| {
-        player
+        bench
             .with_source(|playback, source| playback.skip_phase(source, Speed::default()))
             .unwrap();
-        player.tell(false);
-        player.stage()
+        bench.tell(false);
+        bench.stage()
     });
     assert_eq!(stages[..4], FAILOVER.map(Some));
-    let outcome = player.playback.told().outcome.as_ref().unwrap();
-    assert_eq!(player.playback.now(), outcome.at);
+    let outcome = bench.playback.told().outcome.as_ref().unwrap();
+    assert_eq!(bench.playback.now(), outcome.at);
 }
 
 #[test]
 fn a_script_halts_at_its_stop_and_names_no_coming_phase() {
-    let mut player = Player::new();
-    player.submit("kill leader");
-    player.branches.run_mut().advance(5_500_000);
-    let run = player.branches.run();
+    let mut bench = Bench::new();
+    bench.submit("kill leader");
+    bench.branches.run_mut().advance(5_500_000);
+    let run = bench.branches.run();
     let stop = Position {
         events: run.trace().len(),
         at: run.now(),
     };
-    player.directions = Directions {
+    bench.directions = Directions {
         script: Some(Script {
             stop: Some(stop),
             reached: 0,
@@ -165,16 +168,77 @@ fn a_script_halts_at_its_stop_and_names_no_coming_phase() {
         }),
         ..Directions::default()
     };
-    let halt = (0..1_000).find_map(|_| player.play_frame(true));
-    assert_eq!((halt, player.playback.shown()), (Some(Halt::AtStop), stop));
-    assert_eq!(player.playback.told().coming, None);
+    let halt = (0..1_000).find_map(|_| bench.play_frame(true));
+    assert_eq!((halt, bench.playback.shown()), (Some(Halt::AtStop), stop));
+    assert_eq!(bench.playback.told().coming, None);
 }
 
 #[test]
 fn a_live_cluster_is_not_looked_ahead_of() {
-    let mut player = Player::new();
-    player.directions.is_followed = true;
-    player.submit("kill leader");
-    assert_eq!(player.playback.told().coming, None);
-    assert!(!player.playback.needs_to_look_ahead(&player.branches));
+    let mut bench = Bench::new();
+    bench.directions.is_followed = true;
+    bench.submit("kill leader");
+    assert_eq!(bench.playback.told().coming, None);
+    assert!(!bench.playback.needs_to_look_ahead(&bench.branches));
+}
+
+#[test]
+fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
+    let mut bench = Bench::new();
+    let newest = bench.playback.shown();
+    let run = bench.branches.run();
+    bench
+        .playback
+        .show_frame(run, run.frame_at(0).unwrap(), Some(0));
+    let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
+    bench.playback.animate(newest.at, target);
+    bench.with_source(|playback, source| playback.continue_glide(source, 100.0));
+    assert!((1..newest.at).contains(&bench.playback.shown().at));
+    assert!(!bench.playback.is_live());
+    bench.with_source(|playback, source| playback.continue_glide(source, 1_000.0));
+    assert_eq!(bench.playback.shown().events, newest.events);
+    assert!(bench.playback.is_live() && !bench.playback.is_gliding());
+}
+
+#[test]
+fn a_write_in_steps_waits_for_the_successor_of_a_paused_leader() {
+    let mut bench = Bench::new();
+    let paused = bench.playback.frame().leader().unwrap().node;
+    bench.submit(&format!("pause {paused}"));
+    bench.with_source(|playback, source| {
+        playback.step_into_write(source, paused, "etcdctl put k dune")
+    });
+    let events = bench.playback.frame().events;
+    let (story, _) = bench.playback.stories(&bench.branches).around(events);
+    let story = story.unwrap();
+    assert!(matches!(story.topic, Topic::Write(..)), "{story:?}");
+    assert_ne!(story.lines[0].nodes[0], paused);
+}
+
+/// Right after an election, the write waits until no stop about the no-op entry is left.
+#[test]
+fn a_write_does_not_begin_among_the_stops_of_a_no_op() {
+    let mut run = Run::new(Setup::default(), 7).unwrap();
+    while run.frame().leader().is_none() {
+        run.step();
+    }
+    begin_write(
+        &mut Console::new(),
+        &mut run,
+        NodeId::new(1).unwrap(),
+        "etcdctl put k dune",
+    );
+    let start = run.trace().len();
+    run.advance(run.now() + 2_000_000);
+    let after = |events| next_stop(&run, StepKind::Change.into(), events).unwrap();
+    let stops = Vec::from_iter(std::iter::successors(after(start), |id| after(id.0 + 1)));
+    assert!(!stops.is_empty());
+    for id in stops {
+        let stop = Stop::around(&run, id).unwrap();
+        assert!(
+            matches!(&stop.meter, Some(Meter::Entry(entry)) if entry.index() == 2),
+            "{:?}",
+            stop.highlights
+        );
+    }
 }

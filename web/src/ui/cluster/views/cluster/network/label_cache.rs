@@ -42,12 +42,13 @@ fn label(store: &Store, message: &MovingMessage) -> Label {
     let view = store.view();
     let system = view.setup.system_kind();
     if system == SystemKind::Maelstrom
-        && let Some(own_type) = store.query(|session| session.message_type(message.sent))
+        && let Some(own_type) = store.query(|session| session.programs().message_type(message.sent))
     {
         return Label::of_program(&own_type);
     }
     if message.packet.kind == MessageKind::Proposal
-        && let Some((key, asked)) = store.query(|session| session.forwarded_request(message.sent))
+        && let Some((key, asked)) =
+            store.query(|session| session.events().forwarded_request(message.sent))
     {
         return Label::of_forwarded(&key, &asked);
     }

@@ -11,7 +11,7 @@ use glassraft_world::EventId;
 const GLIDE_MS: f64 = 600.0;
 
 /// A step that is under way.
-pub(crate) struct Glide {
+pub(super) struct Glide {
     /// The moment at which the step began.
     origin: (Frame, Micros),
     /// The virtual time at which the step ends.
@@ -21,7 +21,7 @@ pub(crate) struct Glide {
 }
 
 impl Glide {
-    pub(crate) fn new(origin: (Frame, Micros), to: Micros, target: GlideTarget) -> Self {
+    pub(super) fn new(origin: (Frame, Micros), to: Micros, target: GlideTarget) -> Self {
         Self {
             origin,
             to,
@@ -31,7 +31,7 @@ impl Glide {
     }
 
     /// Lets real time pass. Returns the virtual time to show, or `None` if the animation is over.
-    pub(crate) fn advance(&mut self, passed_ms: f64) -> Option<Micros> {
+    pub(super) fn advance(&mut self, passed_ms: f64) -> Option<Micros> {
         self.passed_ms += passed_ms;
         let part = self.passed_ms / GLIDE_MS;
         let from = self.origin.1;
@@ -45,14 +45,14 @@ impl Glide {
     }
 
     /// The moment at which the step began, and its end.
-    pub(crate) fn into_ends(self) -> ((Frame, Micros), GlideTarget) {
+    pub(super) fn into_ends(self) -> ((Frame, Micros), GlideTarget) {
         (self.origin, self.target)
     }
 }
 
 /// The end of a step.
 #[derive(Clone, Copy)]
-pub(crate) enum GlideTarget {
+pub(super) enum GlideTarget {
     /// The step by this kind ends with this event.
     Forward(StepBy, EventId),
     /// The moment after this many events.

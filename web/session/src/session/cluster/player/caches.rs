@@ -14,10 +14,8 @@ use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
 use crate::session::cluster::captions::stop_and_story::Insight;
-use crate::session::cluster::event_list::EventList;
+use crate::session::cluster::event_list::{EventList, EventListing};
 use crate::session::cluster::time::playback::Playback;
-use crate::session::cluster::time::stepping_state::SteppingState;
-use crate::session::view::EventListing;
 
 /// An explanation, with the violation that it explains.
 type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
@@ -128,27 +126,18 @@ impl Caches {
         &self,
         branches: &Branches,
         playback: &Playback,
-        stepping: &SteppingState,
+
         is_lesson: bool,
     ) -> Rc<Insight> {
         let branch = branches.active();
         let run = branches.run();
         let mut last = self.insight.borrow_mut();
         last.take_if(|(of, _)| *of != branch);
-        let previous = last.take_if(|_| !stepping.is_gliding());
+        let previous = last.take_if(|_| !playback.is_gliding());
         let (_, insight) = last.get_or_insert_with(|| {
-            let stories = playback
-                .schedule()
-                .recorded(branch, run, playback.frame().events);
+            let stories = playback.stories(branches);
             let earlier = previous.as_ref().map(|(_, insight)| &**insight);
-            let new = Insight::new(
-                run,
-                playback,
-                stepping.has_stepped(),
-                &stories,
-                earlier,
-                is_lesson,
-            );
+            let new = Insight::new(run, playback, &stories, earlier, is_lesson);
             (branch, Rc::new(new))
         });
         Rc::clone(insight)

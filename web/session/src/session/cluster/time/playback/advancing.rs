@@ -9,7 +9,7 @@ use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, EventKind, NodeEvent};
 
 /// Lets a run continue to its next stop, along with the commands that wait in its console. `None` if they end without one.
-pub fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<EventId> {
+pub(super) fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<EventId> {
     if !has_own_stops(run, by) {
         return None;
     }
@@ -28,7 +28,7 @@ pub fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<E
 
 /// Types a write at the leader, and lets the run continue until it is appended. It waits for an election and its no-op
 /// entry first, and types the line at `node` if no leader is elected.
-pub fn begin_write(console: &mut Console, run: &mut Run, node: NodeId, line: &str) {
+pub(super) fn begin_write(console: &mut Console, run: &mut Run, node: NodeId, line: &str) {
     let nodes = &run.frame().nodes;
     let running = nodes
         .iter()

@@ -117,7 +117,7 @@ fn the_drawer_is_remembered_also_for_a_merged_tab_and_an_unknown_one_is_ignored(
 }
 
 /// At most two clicks from the first screen, and the controls that a third one can then use.
-const INVENTORY: [(&str, &str); 23] = [
+const INVENTORY: [(&str, &str); 25] = [
     (
         "",
         "present picture-logs picture-sequence enlarge try-put step-write step-back play step timeline start-here",
@@ -153,8 +153,10 @@ const INVENTORY: [(&str, &str); 23] = [
     ),
     (
         "to-learn",
-        "continue scene-an-election task-a-new-leader scene-ok-then-a-crash save-progress load-progress",
+        "continue scene-an-election save-progress load-progress",
     ),
+    ("to-learn topic-elections", "task-a-new-leader"),
+    ("to-learn topic-systems", "scene-ok-then-a-crash"),
     ("to-exam", "open-practice"),
     ("to-exam all-changes", "change-forget-vote"),
     (

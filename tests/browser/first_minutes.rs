@@ -98,7 +98,7 @@ fn a_crash_in_a_paused_run_ends_the_notice_that_nothing_changes() -> Result<()> 
             "no hint",
             "document.querySelector('[data-testid=notice-place]') === null",
         )?;
-        page.wait_for_attribute("step", "class", "primary with-icon")?;
+        page.wait_for_attribute("step", "class", "button primary with-icon")?;
         page.click("play")?;
         page.wait_for_text("coming-phases", "Votes")?;
         pause(page)?;

@@ -126,3 +126,19 @@ fn escape_never_leaves_the_presenter_mode_and_says_what_does() -> Result<()> {
         page.attribute("run-menu", "data-testid").map(drop)
     })
 }
+
+#[test]
+fn a_remote_shows_what_comes_of_a_fault_in_a_lesson_before_it_returns_there() -> Result<()> {
+    with_page(
+        "remote-in-lesson",
+        "#scene=the-leader-dies&pause=6&view=present",
+        |page| {
+            let is_at_pause = "document.querySelector('main').dataset.pause === '6'";
+            page.wait_for("the pause", is_at_pause)?;
+            press(page, "l")?;
+            turn_until(page, "now leads the cluster")?;
+            press(page, "PageDown")?;
+            page.wait_for("the pause again", is_at_pause).map(drop)
+        },
+    )
+}

@@ -387,7 +387,7 @@ impl Page {
             if (innerWidth <= 1000 && element?.getBoundingClientRect().bottom > innerHeight - 130) element.scrollIntoView({ block: 'nearest' });
             return [!!element?.closest('.drawer[hidden], .playback.folded'),
                 element?.closest('.dropdown-panel[hidden]')?.previousElementSibling.dataset.testid,
-                !!element?.closest('.menu details:not([open])')]";
+                !!element?.closest('.menu details:not([open]), details.chapter:not([open])')]";
         let holders = self.session().run(script, &[json!(selector)])?;
         if holders[0] == true {
             self.open_console()?;

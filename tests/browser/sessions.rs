@@ -328,7 +328,8 @@ fn a_file_that_cannot_be_opened_has_its_cause_named_and_leaves_the_run_alone() -
             ),
         ] {
             let _file = open_text(page, content)?;
-            page.wait_for_text("notice", cause)?;
+            page.wait_for_text("sessions-dialog", cause)?;
+            press_escape(page)?;
             check_page_state(page, &before)?;
         }
         Ok(())

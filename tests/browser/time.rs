@@ -440,7 +440,7 @@ fn branches_can_be_compared_renamed_deleted_and_restored() -> Result<()> {
         );
         ensure!(
             page.session()
-                .eval("document.querySelectorAll('.differences tbody tr').length")?
+                .eval("document.querySelectorAll('[data-testid=differences] tbody tr').length")?
                 .as_u64()
                 > Some(1),
             "no difference is marked"

@@ -34,7 +34,7 @@ use crate::ui::learn::{LearnPage, use_storage_warning};
 use crate::ui::shared::search::Search;
 use crate::ui::shared::sessions::Sessions;
 use crate::ui::shared::share::Share;
-use crate::ui::shared::widgets::{Button, Dialog, PtrEq, density_class};
+use crate::ui::shared::widgets::{Button, Dialog, DialogSize, PtrEq, density_class};
 use crate::ui::teach::TeachPage;
 use crate::ui::teach::class::{ForPhones, Join};
 use crate::ui::teach::speaker::Speaker;
@@ -104,18 +104,6 @@ fn Page() -> Html {
     let close = on_close.clone();
     let shown = use_view(|view| (std::mem::discriminant(&view.screen), view.run_key));
     use_effect_with(shown, move |_| close.emit(()));
-    let close = on_close.clone();
-    let about_file = use_view(|view| {
-        view.notice
-            .clone()
-            .filter(|notice| notice.answers_opening())
-            .map(PtrEq)
-    });
-    use_effect_with(about_file, move |notice| {
-        if notice.is_some() {
-            close.emit(());
-        }
-    });
     let ondrop = Callback::from(move |event: DragEvent| {
         event.prevent_default();
         if let Some(file) = browser::dropped_file(&event) {
@@ -206,6 +194,7 @@ fn Page() -> Html {
             if is_full {
                 <Sessions open={*dialog == Some(PageDialog::Sessions)} on_close={on_close.clone()} />
                 <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog"
+                    size={DialogSize::Wide}
                     manual={ManualPage::Links}>
                     <Share />
                 </Dialog>
@@ -282,9 +271,9 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
 const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .buttons button, .node, .to-peer, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
-    .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
+    .tabs button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain .variables, \
-    .lab-buttons button, .time-tools button, .program-output button, .headline .broken, \
+    .button-row button, .time-tools button, .program-output button, .headline .broken, \
     .catalog-controls :is(button, label), .answer-buttons button";
 
 fn listen_to_clicks() -> EventListener {

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = Finde die Antwort und spiele sie dann auf simulierten Knoten ab.
+# headline = Work it out, then watch it happen
+headline = Erst ausrechnen, dann zusehen
 
 # tables = Work out a table of logs
 tables = Eine Log-Tabelle untersuchen

@@ -67,6 +67,24 @@ rules-note = Jede dieser Regeln schützt eine Garantie von Raft oder etcd. Brich
 # share-done = { $done } of { $all } done
 share-done = { $done } von { $all } erledigt
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = { $count ->
+    [one] 1 Lektion
+   *[other] { $count } Lektionen
+}
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = { $count ->
+    [one] 1 Aufgabe
+   *[other] { $count } Aufgaben
+}
+
 # task = task
 task = Aufgabe
 
@@ -109,8 +127,8 @@ start-here = Neu dabei? Hier starten
 # resume-course = Continue the course
 resume-course = Kurs fortsetzen
 
-# headline = Start with a single node and add one idea at a time.
-headline = Beginne mit einem einzigen Knoten und nimm eine Idee nach der anderen hinzu.
+# headline = Learn Raft, one idea at a time
+headline = Raft lernen, Idee für Idee
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = Log-Replikation, Aufholen, Snapshot

@@ -4,8 +4,8 @@ link = Link
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = Der Link enthält den Aufbau, den Seed und jede Aktion. Um einen bestimmten Moment zu teilen, halte zuerst dort an.
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = Der Link öffnet diese Seite so, wie sie jetzt ist.
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = Der Link öffnet diese Seite. Ist hier eine Antwort verdeckt, verdeckt der Link alle.
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = Die App wurde aus einer Datei geöffnet, daher funktioniert dieser Link nur auf diesem Rechner. Anderswo hängst du den Teil ab # an die Adresse einer beliebigen Kopie von Glassraft an.

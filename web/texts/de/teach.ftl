@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = Halte eine Vorlesung, lass abstimmen und stelle Hausaufgaben.
+# headline = Lectures, votes and homework
+headline = Vorlesungen, Abstimmungen und Hausaufgaben
 
 # slides = Links for your slides
 slides = Links für deine Folien

@@ -1,6 +1,6 @@
 # The destination “Exam practice”.
 
-headline = Work out the answer, and then play it on simulated nodes.
+headline = Work it out, then watch it happen
 tables = Work out a table of logs
 tables-note = Can Raft reach it? Who can win? Which entries survive? Type or paste a table, with one digit for each entry's term.
 open-table = Open with all answers

@@ -1,7 +1,7 @@
 # The course: lessons and tasks in their suggested order.
 
 # What to do next
-headline = Start with a single node and add one idea at a time.
+headline = Learn Raft, one idea at a time
 start-here = New to this? Start here
 resume-course = Continue the course
 new-here = New here?
@@ -32,6 +32,14 @@ systems-note = See how Redis, ZooKeeper and Consul handle the same faults, both 
 rules = Break a rule
 rules-note = Each of these rules protects a guarantee of Raft or etcd. Break one and see what goes wrong.
 share-done = { $done } of { $all } done
+lesson-count = { $count ->
+    [one] 1 lesson
+   *[other] { $count } lessons
+}
+task-count = { $count ->
+    [one] 1 task
+   *[other] { $count } tasks
+}
 task = task
 done = done
 

@@ -3,7 +3,7 @@
 # As a link
 link = Link
 link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
-link-to-screen = The link opens this screen as it is now.
+link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
 link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-too-long = This run has too many actions to fit in a link. Save it as a file instead.
 link-length = { $count } characters

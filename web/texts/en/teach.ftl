@@ -1,6 +1,6 @@
 # The destination “Teach”.
 
-headline = Give a lecture, let the class vote, and set homework.
+headline = Lectures, votes and homework
 slides = Links for your slides
 voting = Class voting
 voting-note = Students answer each question on their phones before the run reveals what happens.

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = Deduce la respuesta y luego reprodúcela en nodos simulados.
+# headline = Work it out, then watch it happen
+headline = Resuélvelo y míralo ocurrir
 
 # tables = Work out a table of logs
 tables = Analizar una tabla de logs

@@ -67,6 +67,24 @@ rules-note = Cada una de estas reglas protege una garantía de Raft o de etcd. R
 # share-done = { $done } of { $all } done
 share-done = Llevas { $done } de { $all }
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = { $count ->
+    [one] 1 lección
+   *[other] { $count } lecciones
+}
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = { $count ->
+    [one] 1 tarea
+   *[other] { $count } tareas
+}
+
 # task = task
 task = tarea
 
@@ -109,8 +127,8 @@ start-here = ¿Primera vez? Empieza aquí
 # resume-course = Continue the course
 resume-course = Continuar el curso
 
-# headline = Start with a single node and add one idea at a time.
-headline = Empieza con un solo nodo y añade las ideas de una en una.
+# headline = Learn Raft, one idea at a time
+headline = Aprende Raft, idea a idea
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = Replicación, ponerse al día, snapshot

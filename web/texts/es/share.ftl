@@ -4,8 +4,8 @@ link = Enlace
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = El enlace contiene la configuración, la semilla y todas las acciones. Para compartir un momento concreto, pausa antes en él.
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = El enlace abre esta pantalla tal como está ahora.
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = El enlace abre esta pantalla. Si aquí hay alguna respuesta oculta, el enlace las oculta todas.
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = La aplicación se abrió desde un archivo, así que este enlace solo funciona en este equipo. Para usarlo en otro, añade la parte que empieza en # a la dirección de cualquier otra copia de Glassraft.

@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = Da una clase, organiza votaciones y manda trabajos.
+# headline = Lectures, votes and homework
+headline = Clases, votaciones y deberes
 
 # slides = Links for your slides
 slides = Enlaces para tus diapositivas

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = Trouvez la réponse, puis jouez-la sur des nœuds simulés.
+# headline = Work it out, then watch it happen
+headline = Trouver la réponse, puis la voir
 
 # tables = Work out a table of logs
 tables = Analyser un tableau de journaux

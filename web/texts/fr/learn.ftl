@@ -67,6 +67,24 @@ rules-note = Chacune de ces règles protège une garantie de Raft ou d’etcd. E
 # share-done = { $done } of { $all } done
 share-done = Fait : { $done } sur { $all }
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = { $count ->
+    [1] 1 leçon
+   *[other] { $count } leçons
+}
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = { $count ->
+    [1] 1 exercice
+   *[other] { $count } exercices
+}
+
 # task = task
 task = exercice
 
@@ -109,8 +127,8 @@ start-here = Débuter pas à pas
 # resume-course = Continue the course
 resume-course = Reprendre le cours
 
-# headline = Start with a single node and add one idea at a time.
-headline = Commencez par un seul nœud, puis ajoutez une idée à la fois.
+# headline = Learn Raft, one idea at a time
+headline = Apprendre Raft, une idée à la fois
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = Réplication, rattrapage, snapshot

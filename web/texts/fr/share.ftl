@@ -4,8 +4,8 @@ link = Lien
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = Le lien contient la configuration, la graine et toutes les actions. Pour partager un moment précis, mettez d’abord en pause à ce moment.
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = Le lien ouvre cet écran tel qu’il est maintenant.
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = Le lien ouvre cet écran. Si une réponse est masquée ici, le lien les masque toutes.
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = L’application a été ouverte depuis un fichier ; ce lien ne fonctionne donc que sur cet ordinateur. Pour l’utiliser ailleurs, ajoutez la partie qui commence par # à l’adresse de toute autre copie de Glassraft.

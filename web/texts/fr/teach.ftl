@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = Donnez un exposé, faites voter la classe et proposez des devoirs.
+# headline = Lectures, votes and homework
+headline = Cours, votes et devoirs
 
 # slides = Links for your slides
 slides = Liens pour vos diapositives

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = 答えを考えてから、シミュレーションのノードで再生しましょう。
+# headline = Work it out, then watch it happen
+headline = 解いてから、動きで確かめる
 
 # tables = Work out a table of logs
 tables = ログの表を解く

@@ -64,6 +64,18 @@ rules-note = どのルールも、Raftやetcdの保証を守っています。1�
 # share-done = { $done } of { $all } done
 share-done = { $done }/{ $all }完了
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = レッスン{ $count }件
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = 課題{ $count }件
+
 # task = task
 task = 課題
 
@@ -106,8 +118,8 @@ start-here = 初めての方はこちら
 # resume-course = Continue the course
 resume-course = コースを続ける
 
-# headline = Start with a single node and add one idea at a time.
-headline = 1台のノードから始めて、考え方を1つずつ積み上げます。
+# headline = Learn Raft, one idea at a time
+headline = Raftをひとつずつ学ぶ
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = ログの複製、遅れの回復、スナップショット

@@ -4,8 +4,8 @@ link = リンク
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = リンクには設定、シード、すべての操作が含まれます。特定の時点を共有するには、先にそこで一時停止してください。
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = このリンクは、この画面を現在の状態で開きます。
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = リンクはこの画面を開きます。隠した答えがひとつでもあれば、リンク先ではすべて隠れます。
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = アプリをファイルから開いているため、このリンクはこのコンピューターでしか使えません。他の場所で使うには、#以降の部分を別のGlassraftのアドレスの末尾に付けてください。

@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = 講義をして、クラスで投票し、宿題を出しましょう。
+# headline = Lectures, votes and homework
+headline = 講義・投票・宿題
 
 # slides = Links for your slides
 slides = 手持ちのスライドに貼れるリンク

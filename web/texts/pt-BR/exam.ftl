@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = Descubra a resposta e depois reproduza-a em nós simulados.
+# headline = Work it out, then watch it happen
+headline = Resolva e depois veja acontecer
 
 # tables = Work out a table of logs
 tables = Analisar uma tabela de logs

@@ -67,6 +67,24 @@ rules-note = Cada uma destas regras protege uma garantia do Raft ou do etcd. Que
 # share-done = { $done } of { $all } done
 share-done = { $done } de { $all } feitas
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = { $count ->
+    [1] 1 lição
+   *[other] { $count } lições
+}
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = { $count ->
+    [1] 1 tarefa
+   *[other] { $count } tarefas
+}
+
 # task = task
 task = tarefa
 
@@ -109,8 +127,8 @@ start-here = Primeira vez? Comece aqui
 # resume-course = Continue the course
 resume-course = Continuar o curso
 
-# headline = Start with a single node and add one idea at a time.
-headline = Comece com um único nó e acrescente uma ideia por vez.
+# headline = Learn Raft, one idea at a time
+headline = Aprenda Raft, uma ideia de cada vez
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = Replicação, ficar em dia, snapshot

@@ -4,8 +4,8 @@ link = Link
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = O link contém os ajustes, a semente e todas as ações. Para compartilhar um momento específico, pause nele antes.
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = O link abre esta tela como ela está agora.
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = O link abre esta tela. Se alguma resposta estiver oculta aqui, o link oculta todas.
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = O aplicativo foi aberto a partir de um arquivo, então este link só funciona neste computador. Para usá-lo em outro lugar, acrescente o trecho a partir de # ao endereço de qualquer outra cópia do Glassraft.

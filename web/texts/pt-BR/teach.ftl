@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = Dê uma aula, faça a turma votar e passe trabalhos.
+# headline = Lectures, votes and homework
+headline = Aulas, votações e trabalhos
 
 # slides = Links for your slides
 slides = Links para os seus slides

@@ -1,5 +1,5 @@
-# headline = Work out the answer, and then play it on simulated nodes.
-headline = 先推出答案，再到模拟节点上演示。
+# headline = Work it out, then watch it happen
+headline = 先推算，再看它发生
 
 # tables = Work out a table of logs
 tables = 分析日志表

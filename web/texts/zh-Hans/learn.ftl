@@ -64,6 +64,18 @@ rules-note = 这里的每条规则都守护着 Raft 或 etcd 的一项保证。�
 # share-done = { $done } of { $all } done
 share-done = 已完成 { $done }/{ $all }
 
+# lesson-count = { $count ->
+#     [one] 1 lesson
+#    *[other] { $count } lessons
+# }
+lesson-count = { $count } 节课
+
+# task-count = { $count ->
+#     [one] 1 task
+#    *[other] { $count } tasks
+# }
+task-count = { $count } 个任务
+
 # task = task
 task = 任务
 
@@ -106,8 +118,8 @@ start-here = 初次接触？从这里开始
 # resume-course = Continue the course
 resume-course = 继续学习
 
-# headline = Start with a single node and add one idea at a time.
-headline = 从单个节点讲起，每次只引入一个新概念。
+# headline = Learn Raft, one idea at a time
+headline = 一步一步学 Raft
 
 # writes-terms = Log replication, catching up, snapshot
 writes-terms = 日志复制、追赶进度、快照

@@ -4,8 +4,8 @@ link = 链接
 # link-note = The link contains the setup, the seed and every action. To share a particular moment, pause there first.
 link-note = 链接中含有初始设置、种子和所有操作。要分享某个特定时刻，请先在那里暂停。
 
-# link-to-screen = The link opens this screen as it is now.
-link-to-screen = 该链接会按当前状态打开此页面。
+# link-to-screen = The link opens this screen. If any answer is covered here, the link covers them all.
+link-to-screen = 链接会打开此页面。只要这里有答案被遮住，链接就会遮住所有答案。
 
 # link-in-file-note = The app was opened from a file, so this link works only on this computer. To use it elsewhere, append the part from # onwards to the address of any other copy of Glassraft.
 link-in-file-note = 本应用是从文件打开的，所以此链接只在这台电脑上有效。要在别处使用，请把从 # 开始的部分接在任何其他 Glassraft 站点的网址后面。

@@ -1,5 +1,5 @@
-# headline = Give a lecture, let the class vote, and set homework.
-headline = 举办讲座、组织全班投票、布置作业。
+# headline = Lectures, votes and homework
+headline = 讲课、投票与作业
 
 # slides = Links for your slides
 slides = 可放入幻灯片的链接

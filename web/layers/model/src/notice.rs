@@ -161,17 +161,3 @@ impl From<ActionError> for CommandError {
         Self::Action(error)
     }
 }
-
-impl Notice {
-    /// Whether the notice may be all that has come of opening a file.
-    pub fn answers_opening(&self) -> bool {
-        matches!(
-            self,
-            Self::UnreadableFile(_)
-                | Self::BadFile(_)
-                | Self::IgnoredLink(_)
-                | Self::CommandFailed(_)
-                | Self::ProgressLoaded
-        )
-    }
-}

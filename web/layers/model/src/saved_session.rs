@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use glassraft_lessons::scene::SceneSource;
 use glassraft_share::{SessionError, scenario};
 use serde::{Deserialize, Serialize};
 
 use super::Speed;
+use super::path::Item;
 use super::task::{TaskOwner, TaskToOpen};
 
 /// The maximum number of sessions with a name.
@@ -86,6 +88,14 @@ impl SessionSummary {
     /// The task that was open.
     pub fn task(&self) -> Option<TaskToOpen> {
         TaskToOpen::of(&self.fragment, self.task_owner)
+    }
+
+    /// The built-in lesson or task to which the run belongs.
+    pub fn item(&self) -> Option<Item> {
+        match SceneSource::from_fragment(&self.fragment) {
+            Some(lesson) => Item::of_lesson(&lesson.ok()?.0),
+            None => Item::of_task(&self.task()?.source),
+        }
     }
 
     /// The playback speed; `None` if this version does not know it.

@@ -338,6 +338,12 @@ impl View {
         self.page == PageView::Presenting && !self.takes_single_steps
     }
 
+    /// Whether the arrow keys move through what the user has begun in a lesson, instead of returning to the lesson. On a projector they
+    /// do so until its outcome is shown.
+    pub fn steps_beside_lesson(&self) -> bool {
+        self.steps_through || self.page == PageView::Presenting && self.can_skip()
+    }
+
     /// Whether stories end with an outcome in this system.
     pub fn has_outcomes(&self) -> bool {
         self.setup.system_kind() != SystemKind::Maelstrom

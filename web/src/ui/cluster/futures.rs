@@ -97,7 +97,7 @@ pub(crate) fn FuturesCount(props: &FuturesProps) -> Html {
                 <div class="offer-list">{ for ('A'..).zip(&forecast.groups).map(example) }</div>
                 if let Some(client) = words::client(forecast) { <p class="futures-note">{ client.text() }</p> }
             }
-            <button type="button" class="futures-link" data-testid="close-futures" onclick={store.on_click(FuturesCommand::Close)}>
+            <button type="button" class="as-link futures-link" data-testid="close-futures" onclick={store.on_click(FuturesCommand::Close)}>
                 if is_presented { <kbd>{ texts::keys::escape() }</kbd> }
                 { words::offer(&FuturesCommand::Close) }
             </button>

@@ -24,9 +24,9 @@ pub(crate) fn ExamPage() -> Html {
     let (table, progress) = use_view(|view| (view.exam.table().cloned(), view.progress.clone()));
     html! {
         <Hub name="exam" headline={exam::headline()}>
+            { questions(&store, &progress.practice) }
             if let Some(draft) = table { <TableTile {draft} /> }
             { changes(&store) }
-            { questions(&store, &progress.practice) }
             <Tile title={exam::timing()} note={exam::timing_note()}>
                 <Button test_id="open-timing" label={exam::open_timing()}
                     onclick={store.on_click(TableCommand::Time(FIRST_TIMING.to_owned()))} />
@@ -41,17 +41,18 @@ pub(crate) fn ExamPage() -> Html {
 fn changes(store: &Store) -> Html {
     let offer = |mistake: Mistake| {
         html! {
-            <button type="button" class="offer" data-testid={format!("change-{}", mistake.name())}
+            <button type="button" class="list-row" data-testid={format!("change-{}", mistake.name())}
                 onclick={store.on_click(ChangeCommand::Show(mistake))}>
-                if mistake == Mistake::FIRST { <s>{ rule_of(mistake).map(Rule::short_text) }</s> }
-                { label(mistake) }
+                <span>if mistake == Mistake::FIRST { <s>{ rule_of(mistake).map(Rule::short_text) }</s> }{ label(mistake) }</span>
             </button>
         }
     };
     html! {
         <Tile title={texts::rule_changes::title()} note={exam::changes_note()}>
-            { offer(Mistake::FIRST) }
-            { for [ForgetVote, CommitByCounting, SkipLogCheck].map(Mistake::Paper).map(offer) }
+            <div>
+                { offer(Mistake::FIRST) }
+                { for [ForgetVote, CommitByCounting, SkipLogCheck].map(Mistake::Paper).map(offer) }
+            </div>
             <Button test_id="all-changes" label={exam::all_changes()} onclick={store.on_click(ChangeCommand::ShowAll)} />
         </Tile>
     }
@@ -79,7 +80,7 @@ fn questions(store: &Store, record: &Record) -> Html {
             .fold(0, u32::saturating_add);
         let answers = tallies.map(|(_, all)| all).fold(0, u32::saturating_add);
         html! {
-            <button type="button" class="area" data-testid={format!("area-{}", kind.key())} onclick={ask(Some(kind))}>
+            <button type="button" class="list-row" data-testid={format!("area-{}", kind.key())} onclick={ask(Some(kind))}>
                 { name }{ " " }
                 <small>if answers > 0 { { phrase!(texts::quiz::Result, right, answers).text() } } else { { exam::not_tried() } }</small>
             </button>
@@ -87,11 +88,13 @@ fn questions(store: &Store, record: &Record) -> Html {
     };
     html! {
         <Tile title={exam::questions()} note={exam::questions_note()}>
-            { area(Kind::RequestVote, exam::votes()) }
-            { area(Kind::Commit, exam::commits()) }
-            { area(Kind::Repair, exam::logs()) }
-            { area(Kind::Membership, &texts::told(&Topic::Configurations.name())) }
-            { area(Kind::Snapshot, &texts::told(&Topic::Snapshots.name())) }
+            <div>
+                { area(Kind::RequestVote, exam::votes()) }
+                { area(Kind::Commit, exam::commits()) }
+                { area(Kind::Repair, exam::logs()) }
+                { area(Kind::Membership, &texts::told(&Topic::Configurations.name())) }
+                { area(Kind::Snapshot, &texts::told(&Topic::Snapshots.name())) }
+            </div>
             <Button weight={Weight::Primary} test_id="open-practice" label={exam::mixed()} onclick={ask(None)} />
         </Tile>
     }

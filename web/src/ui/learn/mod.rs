@@ -23,6 +23,7 @@ mod quiz;
 mod quiz_result;
 mod rules_on_request;
 pub(crate) mod side_by_side;
+mod sketch;
 pub(crate) mod tasks;
 mod topics;
 
@@ -30,4 +31,4 @@ pub(crate) use next_step::StartHere;
 pub(crate) use page::LearnPage;
 pub(crate) use progress_file::use_storage_warning;
 pub(crate) use quiz::QuizPanel;
-pub(crate) use topics::topic_tile;
+pub(crate) use topics::broken_rules_tile;

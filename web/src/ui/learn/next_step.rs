@@ -5,10 +5,10 @@ use std::rc::Rc;
 use glassraft_component::component;
 use yew::prelude::*;
 
-use crate::model::{Destination, Item, ManualPage, Progress, QuizKind, parsed};
+use crate::model::{Destination, Item, Progress, QuizKind, parsed};
 use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::shared::widgets::{Button, labelled_manual_link, use_lost_focus};
+use crate::ui::shared::widgets::{Button, Weight, use_lost_focus};
 use crate::words;
 
 #[derive(PartialEq, Properties)]
@@ -31,11 +31,12 @@ pub(crate) fn StartHere(props: &StartHereProps) -> Html {
             SessionCommand::Go(Destination::Learn),
         ),
     };
-    let class = classes!(
-        "start-here",
-        if props.is_primary { "primary" } else { "plain" }
-    );
-    html! { <button type="button" {class} data-testid="start-here" onclick={store.on_click(command)}>{ label }</button> }
+    let weight = if props.is_primary {
+        Weight::Primary
+    } else {
+        Weight::Link
+    };
+    html! { <Button test_id="start-here" class="start-here" {weight} {label} onclick={store.on_click(command)} /> }
 }
 
 #[component]
@@ -51,15 +52,13 @@ pub(super) fn Next() -> Html {
             if let Some(item) = progress.next() {
                 { next_item(&store, &progress, item) }
             } else {
-                <h3>{ texts::learn::all_done() }</h3>
+                <p>{ texts::learn::all_done() }</p>
             }
             if due > 0 {
-                <button type="button" class="again" data-testid="questions-again" data-count={due.to_string()}
+                <button type="button" class="button" data-testid="questions-again" data-count={due.to_string()}
                     onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
             }
             if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
-            { labelled_manual_link(ManualPage::EtcdBasics, texts::learn::etcd_basics()) }
-            { labelled_manual_link(ManualPage::Raft, texts::learn::introduction()) }
         </section>
     }
 }
@@ -72,8 +71,8 @@ fn next_item(store: &Store, progress: &Progress, item: Item) -> Html {
     };
     html! {
         <>
-            <h3><small>{ lead }</small>{ " " }{ words::lessons::title(item) }</h3>
-            <button type="button" class="primary" data-testid="continue" data-item={item.name()}
+            <p><small>{ lead }</small>{ " " }{ words::lessons::title(item) }</p>
+            <button type="button" class="button primary" data-testid="continue" data-item={item.name()}
                 onclick={store.on_click(LearnCommand::Open(item))}>
                 { label }{ " " }<small>{ detail(progress, item) }</small>
             </button>

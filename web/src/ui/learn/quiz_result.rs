@@ -9,6 +9,7 @@ use crate::model::{Item, Quiz, QuizAnswer};
 use crate::session::{LearnCommand, SessionCommand, Store};
 use crate::texts::{self, phrase};
 use crate::ui::learn::lessons::text_html;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words;
 
 pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
@@ -25,9 +26,8 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
         let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(lesson)));
         html! {
             <li key={lesson.name}>
-                <button type="button" data-kind="scene" data-testid={format!("scene-{}", lesson.name)} onclick={store.on_click(open)}>
-                    <span class="title">{ words::lessons::title(Item::Lesson(lesson)) }</span>
-                </button>
+                <Button test_id={format!("scene-{}", lesson.name)} label={words::lessons::title(Item::Lesson(lesson))}
+                    weight={Weight::Row} onclick={store.on_click(open)} />
                 <p>{ answer.remember.as_ref().map(text_html) }</p>
             </li>
         }
@@ -40,10 +40,9 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
                 { phrase!(texts::quiz::Result, right, answers = answers.len()).text() }
             </h3>
             <p>{ if wrong.is_empty() { texts::quiz::all_right().to_owned() } else { texts::quiz::mistakes(wrong.len()).text() } }</p>
-            <ul class="path-items">{ for wrong.iter().enumerate().filter(is_first).map(mistake) }</ul>
-            <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(LearnCommand::DismissQuiz)}>
-                { texts::quiz::close() }
-            </button>
+            <ul class="list-rows">{ for wrong.iter().enumerate().filter(is_first).map(mistake) }</ul>
+            <Button test_id="quiz-close" label={texts::quiz::close()} weight={Weight::Primary}
+                onclick={store.on_click(LearnCommand::DismissQuiz)} />
         </section>
     }
 }

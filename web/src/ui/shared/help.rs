@@ -7,7 +7,7 @@ use crate::model::ManualPage;
 use crate::texts::{self, keys};
 use crate::ui::cluster::legend::Legend;
 use crate::ui::shared::search::search_key;
-use crate::ui::shared::widgets::{Dialog, phrase_html};
+use crate::ui::shared::widgets::{Dialog, DialogSize, phrase_html};
 
 use super::language::LanguageField;
 
@@ -21,6 +21,7 @@ pub(crate) struct HelpProps {
 pub(crate) fn Help(props: &HelpProps) -> Html {
     html! {
         <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::help::title()} test_id="help-dialog"
+            size={DialogSize::Wide}
             manual={ManualPage::Keys}>
             if props.open {
                 <div class="columns">
@@ -88,7 +89,7 @@ fn keys() -> Html {
     html! {
         <section>
             <h3>{ texts::help::keys() }</h3>
-            <dl>{ for all.into_iter().map(row) }</dl>
+            <dl class="keys-list">{ for all.into_iter().map(row) }</dl>
         </section>
     }
 }

@@ -317,7 +317,9 @@ fn letters_type(view: &View) -> bool {
 fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     let scene = view.throttled.lesson.as_ref()?;
     Some(match key {
-        "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp" if scene.left && view.steps_through => {
+        "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp"
+            if scene.left && view.steps_beside_lesson() =>
+        {
             return None;
         }
         "ArrowRight" | "PageDown" => SessionCommand::NextPause,

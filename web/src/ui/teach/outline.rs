@@ -31,7 +31,7 @@ pub(crate) fn Outline(props: &DialogContentProps) -> Html {
         let is_slide = matches!(part.content, Content::Slide(_));
         html! {
             <li class={classes!((!is_slide).then_some("played"))}>
-                <button type="button" data-testid={format!("part-{}", index + 1)}
+                <button type="button" class="list-row" data-testid={format!("part-{}", index + 1)}
                     aria-current={(index == plan.place.part).then_some("step")}
                     onclick={close_and(PlanCommand::GoTo(index).into())}>
                     <span class="starts">{ format!("{}:{:02}", start / 60, start % 60) }</span>
@@ -43,7 +43,7 @@ pub(crate) fn Outline(props: &DialogContentProps) -> Html {
     let link = browser::address_with(&plan.fragment);
     html! {
         <div class="lecture-outline">
-            <div class="lab-buttons">
+            <div class="button-row">
                 <Button test_id="lecture-handout" label={texts::handout::name()}
                     onclick={Callback::from(move |_: MouseEvent| prints.set(true))} />
                 <CopyButton test_id="copy-lecture" label={texts::share::copy()} text={Callback::from(move |()| link.clone())} />

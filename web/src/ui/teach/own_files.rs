@@ -7,7 +7,7 @@ use crate::model::ManualPage;
 use crate::session::Store;
 use crate::texts::{self, teach};
 use crate::ui::shared::widgets::{
-    Button, DialogButton, FileButton, OnFile, Tile, labelled_manual_link,
+    Button, DialogButton, FileButton, OnFile, Tile, Weight, labelled_manual_link,
 };
 
 /// A kind of file that teachers write.
@@ -58,7 +58,7 @@ pub(super) fn tile(store: &Store) -> Html {
         html! {
             <div role="group" aria-label={(kind.title)()}>
                 <b>{ (kind.title)() }</b>
-                <Button test_id="save-example" label={teach::save_example()} {onclick} />
+                <Button test_id="save-example" label={teach::save_example()} weight={Weight::Link} {onclick} />
                 if browser::has_manual() {
                     { labelled_manual_link(kind.manual, teach::format()) }
                 } else {

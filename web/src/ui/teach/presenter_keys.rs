@@ -100,7 +100,7 @@ pub(crate) fn KeyLine() -> Html {
             .is_some_and(|scene| scene.left)
     });
     let (steps_through, moves_by_phases) =
-        use_view(|view| (view.steps_through, view.moves_by_phases()));
+        use_view(|view| (view.steps_beside_lesson(), view.moves_by_phases()));
     let can_skip =
         use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);

@@ -40,7 +40,7 @@ pub(super) fn Voting() -> Html {
             if is_served {
                 <Button test_id="open-class" label={texts::class::open()} {onclick} />
             } else {
-                <p class="aside">{ teach::needs_program() }</p>
+                <p class="note">{ teach::needs_program() }</p>
                 <code data-testid="class-command">{ command }</code>
             }
         </Tile>

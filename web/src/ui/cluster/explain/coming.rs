@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{playback, story_lines};
-use crate::ui::shared::widgets::Button;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words::phases::title;
 
 #[component]
@@ -23,7 +23,7 @@ pub(super) fn ComingPhases() -> Html {
     html! {
         <p class="coming" data-testid="coming-phases">
             <span class="unseen">{ story_lines::ahead() }</span>
-            <Button test_id="next-phase" class="plain" title={playback::next_phase()} repeats=true label={title(*next)}
+            <Button test_id="next-phase" weight={Weight::Link} title={playback::next_phase()} repeats=true label={title(*next)}
                 onclick={store.on_click(SessionCommand::NextPhase)} />
             for stage in later {
                 <span class="later">{ title(*stage) }</span>

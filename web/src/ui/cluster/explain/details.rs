@@ -67,7 +67,7 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
                 if has_rules {
                     <div class="rules" data-testid="rules">
                         { deciding_rule(&view, insight, false) }
-                        <Button test_id="to-all-rules" class="plain" label={texts::exam::all_rules()}
+                        <Button test_id="to-all-rules" weight={Weight::Link} label={texts::exam::all_rules()}
                             onclick={store.on_click(ChangeCommand::ShowAll)} />
                     </div>
                 }

@@ -23,7 +23,7 @@ use crate::ui::cluster::rules::InForce;
 use crate::ui::cluster::what_happens_if::{AllQuestions, AskElsewhere, FirstQuestions};
 use crate::ui::cluster::why::WhyQuestions;
 use crate::ui::learn::StartHere;
-use crate::ui::shared::widgets::{Button, PtrEq, terms_html};
+use crate::ui::shared::widgets::{Button, PtrEq, Weight, terms_html};
 use crate::words;
 
 use details::WithDetails;
@@ -112,7 +112,7 @@ fn StoryOrStanding() -> Html {
     let link = |to: Sheet, test_id: &'static str, label: String| {
         let set = choice.setter();
         let onclick = move |_| set.set(Some((moment, to)));
-        html! { <Button {test_id} class="plain" {label} {onclick} /> }
+        html! { <Button {test_id} weight={Weight::Link} {label} {onclick} /> }
     };
     let links = Vec::from_iter(stories().filter_map(|story| {
         let to = Sheet::Story(Some(story.start));

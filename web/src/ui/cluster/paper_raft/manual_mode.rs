@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::paper;
-use crate::ui::shared::widgets::Button;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words;
 
 /// The line about manual mode. It is hidden in a lesson, because the lesson tells the nodes what to do.
@@ -36,7 +36,7 @@ pub(crate) fn ManualMode() -> Html {
         <p class="manual-mode" data-testid="manual-mode">
             { told.text() }{ " " }
             if may_leave {
-                <Button test_id="leave-manual-mode" class="plain" label={paper::leave_manual_mode()} {onclick} />
+                <Button test_id="leave-manual-mode" weight={Weight::Link} label={paper::leave_manual_mode()} {onclick} />
             }
         </p>
     }

@@ -12,7 +12,7 @@ use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
-use crate::ui::shared::widgets::{Button, Select, callback, use_escape};
+use crate::ui::shared::widgets::{Button, Select, Weight, callback, use_escape};
 
 /// Opens the form for a node that is up, and that does not lead if there is a choice.
 pub(crate) fn ask_for_message(view: &View) -> Option<SessionCommand> {
@@ -89,7 +89,7 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
             <div class="hand-route">{ route(&store, &request, &change) }</div>
             <div class="hand-fields">{ for inputs }</div>
             <div class="hand-buttons">
-                <button type="submit" class="primary" data-testid="hand-deliver">{ paper::deliver() }</button>
+                <Button test_id="hand-deliver" label={paper::deliver()} submits=true weight={Weight::Primary} />
                 <Button test_id="hand-time-out" is_disabled={!can_time_out} label={paper::time_out(to).text()} onclick={time_out} />
                 <Button test_id="hand-close" label={texts::common::close()} onclick={cancel.reform(|_: MouseEvent| ())} />
             </div>
@@ -124,7 +124,7 @@ fn route(store: &Store, request: &HandMade, change: &Callback<Option<HandMade>>)
             let (call, from, to) = choices.get(index)?.2;
             HandMade::new(&store.view().frame, call, from, to)
         });
-        html! { <label><span>{ label }</span><Select {test_id} {options} {selected} {on_select} /></label> }
+        html! { <label class="labelled"><span>{ label }</span><Select {test_id} {options} {selected} {on_select} /></label> }
     });
     labelled.into_iter().collect()
 }
@@ -145,7 +145,7 @@ fn input(
     let is_list = HandMade::is_list(name);
     let is_wrong = blamed == Some(name);
     html! {
-        <label key={name} class={classes!(is_list.then_some("wide"))}>
+        <label key={name} class={classes!("labelled", is_list.then_some("wide"))}>
             <span>{ if is_list { paper::entries() } else { name } }</span>
             <input type="text" inputmode={(!is_list).then_some("numeric")} data-testid={format!("hand-{name}")} {value} {oninput}
                 placeholder={is_list.then(texts::raft_rules::no_entries)} spellcheck="false" autocapitalize="off"

@@ -28,7 +28,7 @@ use crate::ui::cluster::tools::branches::BranchList;
 use crate::ui::cluster::tools::time_dialogs::{GoTo, RunUntil};
 use crate::ui::cluster::undo::UndoButtons;
 use crate::ui::cluster::why::WhyButton;
-use crate::ui::shared::widgets::{Button, Dialog, Dropdown, Select, Weight};
+use crate::ui::shared::widgets::{Button, Dialog, DialogSize, Dropdown, Select, Weight};
 use crate::{browser, words};
 
 use buttons::Buttons;
@@ -168,26 +168,29 @@ pub(crate) fn TimeTools() -> Html {
     let to_start = use_store().on_click(SessionCommand::GoTo(0));
     // The programs of students cannot go back.
     let has_branches = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
-    let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5], content: Html| {
+    let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5],
+                size: DialogSize,
+                content: Html| {
         html! {
             <div>
                 <Button {test_id} {label} title={hint} onclick={show.reform(move |_| Some(dialog))} />
-                <Dialog open={*opened == Some(dialog)} on_close={&done} {title} test_id={dialog}>{ content }</Dialog>
+                <Dialog open={*opened == Some(dialog)} on_close={&done} {title} {size} test_id={dialog}>{ content }</Dialog>
             </div>
         }
     };
     html! {
         <div class="time-tools">
             <Button test_id="to-start" label={texts::playback::go_to_start()} onclick={to_start} />
-            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()], html! {
+            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()],
+                    DialogSize::default(), html! {
                 <GoTo on_done={&done} />
             }) }
             { tool(["until", "until-dialog", time_dialogs::run_until(), time_dialogs::run_until_hint(),
-                    time_dialogs::run_until_title()], html! {
+                    time_dialogs::run_until_title()], DialogSize::default(), html! {
                 <RunUntil on_done={&done} />
             }) }
             if has_branches {
-                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], html! {
+                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], DialogSize::Wide, html! {
                     <BranchList on_done={&done} />
                 }) }
             }

@@ -93,9 +93,7 @@ pub(crate) fn Repeat() -> Html {
         <div class="repeat">
             if may_act {
                 // The button stays while the runs go on, and keeps the focus.
-                <button type="button" data-testid="repeat-run" aria-disabled={is_running.then_some("true")} onclick={repeat}>
-                    { texts::violation::repeat() }
-                </button>
+                <Button test_id="repeat-run" label={texts::violation::repeat()} is_idle={is_running} onclick={repeat} />
             }
             <Button test_id="save-test" label={texts::violation::save_test()} onclick={save} />
             <p class="note" aria-live="polite" data-testid="repeated">{ result.map(|phrase: Phrase| phrase.text()) }</p>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::ui::cluster::programs::repeatable_test::Repeat;
-use crate::ui::shared::widgets::phrase_html;
+use crate::ui::shared::widgets::{Button, Weight, phrase_html};
 use crate::{texts, words};
 
 #[component]
@@ -45,9 +45,8 @@ pub(crate) fn Explanation() -> Html {
             <h2 role="alert">{ phrase_html(&words::violation::title(&explanation)) }</h2>
             <ol>{ for moments.iter().enumerate().map(row) }</ol>
             if let Some(target) = target {
-                <button type="button" class="primary" data-testid="to-explaining-moment" onclick={go_to(target)}>
-                    { words::violation::go_to(decisive).text() }
-                </button>
+                <Button test_id="to-explaining-moment" label={words::violation::go_to(decisive).text()} weight={Weight::Primary}
+                    onclick={go_to(target)} />
             }
             <Repeat />
         </section>

@@ -74,7 +74,7 @@ pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     html! {
         <>
             if is_complete {
-                <label class="rules-filter">
+                <label class="ticked">
                     <input type="checkbox" data-testid="only-reported" checked={lists.is_filtered} {onchange} />
                     { rule_changes::only_reported() }
                 </label>

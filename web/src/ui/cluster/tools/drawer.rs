@@ -13,7 +13,7 @@ use crate::ui::cluster::tools::details::{ContentsTable, LogTable, ProgramOutput,
 use crate::ui::cluster::tools::events::Events;
 use crate::ui::cluster::tools::faults::Lab;
 use crate::ui::cluster::tools::watches::Streams;
-use crate::ui::shared::widgets::manual_link;
+use crate::ui::shared::widgets::{TabChoice, manual_link, tabs};
 use crate::{texts, words};
 
 /// The drawer with the tools. While it is closed it is only hidden, so that the console keeps an unfinished line.
@@ -39,16 +39,18 @@ pub(crate) fn Tabs(props: &ToolProps) -> Html {
             Tab::Console if has_task => texts::panel::task(),
             _ => words::panel::tab(tab),
         };
-        html! {
-            <button type="button" data-testid={tab.test_id()} aria-pressed={(tab == props.tab).to_string()}
-                onclick={store.on_click(SessionCommand::ShowTab(tab))}>{ label }</button>
+        TabChoice {
+            test_id: tab.test_id().into(),
+            label,
+            is_chosen: tab == props.tab,
+            onclick: store.on_click(SessionCommand::ShowTab(tab)),
         }
     });
     // A lesson or a task introduces itself.
     let has_line = props.tab != Tab::Console || !(has_lesson || has_task);
     html! {
         <div class="tools">
-            <div role="group" aria-label={texts::panel::drawer()}>{ for buttons }</div>
+            { tabs(texts::panel::drawer(), buttons) }
             if has_line {
                 <p data-testid="tab-about">{ words::panel::about_tab(props.tab) }{ " " }{ manual_link(ManualPage::of_tool(props.tab)) }</p>
             }

@@ -11,7 +11,7 @@ use crate::texts::what_happens_if;
 use crate::ui::cluster::futures::offer_name;
 use crate::ui::cluster::tools::faults::Lab;
 use crate::ui::cluster::views::is_mesh;
-use crate::ui::shared::widgets::{Button, Dialog};
+use crate::ui::shared::widgets::{Button, Dialog, DialogSize};
 use crate::{browser, words};
 
 /// The buttons of the questions, as a CSS selector.
@@ -101,7 +101,9 @@ pub(crate) fn QuestionList() -> Html {
     let futures = use_view(|view| view.throttled.futures.clone());
     let button = |name: &str, label: Html| {
         let key = pseudo_key(name);
-        html! { <button key={key.clone()} type="button" data-testid={key.clone()} data-key-of={key}>{ label }</button> }
+        html! {
+            <button key={key.clone()} type="button" class="list-row" data-testid={key.clone()} data-key-of={key}>{ label }</button>
+        }
     };
     let group = |(title, members): &Group| {
         let fitting = members.iter().filter(|question| offered.contains(question));
@@ -168,7 +170,8 @@ pub(crate) fn QuestionsDialog() -> Html {
     let store = use_store();
     let on_close = store.on(|()| LectureCommand::Ask(None));
     html! {
-        <Dialog {open} {on_close} title={what_happens_if::title()} test_id="what-if" manual={ManualPage::Questions}>
+        <Dialog {open} {on_close} title={what_happens_if::title()} test_id="what-if"
+            size={DialogSize::Full} manual={ManualPage::Questions}>
             <QuestionList />
             <Sizes />
             <MoreFaults />

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::model::ManualPage;
 use crate::session::{SessionCommand, View, WhyCommand, use_store, use_view};
-use crate::ui::shared::widgets::{Button, Dialog, phrase_html};
+use crate::ui::shared::widgets::{Button, Dialog, DialogSize, phrase_html};
 use crate::{browser, texts, words};
 
 /// The command for the key that lists the questions, or for the one that closes an answer.
@@ -49,7 +49,8 @@ pub(crate) fn WhyList() -> Html {
     let buttons = listed.iter().zip(1_u8..).map(|(answer, number)| {
         let is_stuck = answer.status == Status::Obstructed;
         html! {
-            <button type="button" class={is_stuck.then_some("stuck")} data-testid={format!("why-{number}")}
+            <button type="button" class={classes!("list-row", is_stuck.then_some("stuck"))}
+                data-testid={format!("why-{number}")}
                 data-key-of={number.to_string()} autofocus={number == 1}>
                 <kbd>{ number }</kbd><span>{ phrase_html(&words::why::title(answer)) }</span>
             </button>
@@ -63,7 +64,8 @@ pub(crate) fn WhyDialog() -> Html {
     let open = use_view(|view| view.why.list().is_some());
     let on_close = use_store().on(|()| WhyCommand::CloseList);
     html! {
-        <Dialog {open} {on_close} title={texts::why::title()} test_id="why-dialog" manual={ManualPage::Why}>
+        <Dialog {open} {on_close} title={texts::why::title()} test_id="why-dialog"
+            size={DialogSize::Small} manual={ManualPage::Why}>
             <WhyList />
             <p class="note">{ texts::why::hint() }</p>
         </Dialog>

@@ -53,13 +53,14 @@ impl Fields<'_> {
         let on_choose = self.on_edit(|query, line: &String| query.table.clone_from(line));
         html! {
             <div class="explore-texts">
-                <label>
+                <label class="labelled">
                     <span>{ explore::table() }</span>
-                    <textarea data-testid="explore-table" rows="1" value={self.query.table.clone()} placeholder={explore::no_table()}
+                    <textarea class="growing" data-testid="explore-table"
+                        rows="1" value={self.query.table.clone()} placeholder={explore::no_table()}
                         spellcheck="false" autocapitalize="off" oninput={on_table} />
                     { for reading.iter().flat_map(Reading::remarks).map(|remark| html! { <span>{ told(remark) }</span> }) }
                 </label>
-                <label>
+                <label class="labelled">
                     <span>{ explore::goal() }</span>
                     <input data-testid="explore-goal" list="goals" value={self.query.goal.clone()} placeholder={explore::no_goal()}
                         spellcheck="false" autocapitalize="off" oninput={self.on_edit(|query, event| query.goal = typed(event))} />
@@ -93,7 +94,7 @@ impl Fields<'_> {
                 .map(u64::to_string)
                 .unwrap_or_default();
             html! {
-                <label>
+                <label class="labelled">
                     <span>{ told(&(bound.label)()) }</span>
                     <input inputmode="numeric" maxlength="6" data-testid={format!("bound-{}", bound.name)} {value}
                         placeholder={(bound.get)(&usual).to_string()} pattern="[0-9]*" {oninput} />

@@ -83,9 +83,8 @@ pub(crate) fn ExplorePage() -> Html {
                 { fields.table_and_goal() }
                 <div class="explore-bounds">
                     { fields.bounds() }
-                    <button class={(!is_running && answer.is_none()).then_some("primary")} data-testid="explore-start">
-                        { if is_running { explore::cancel() } else { explore::start() } }
-                    </button>
+                    <Button test_id="explore-start" label={if is_running { explore::cancel() } else { explore::start() }}
+                        weight={Weight::primary_if(!is_running && answer.is_none())} submits=true />
                 </div>
                 if !query.ignored.is_empty() { <p class="problem">{ explore::ignored(query.ignored.join("&")).text() }</p> }
             </form>

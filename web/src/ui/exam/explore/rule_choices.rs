@@ -37,7 +37,7 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
             props.chosen.with(change)
         };
         html! {
-            <label key={change.name()} title={told(&change.description())}>
+            <label class="ticked" key={change.name()} title={told(&change.description())}>
                 <input type="checkbox" data-testid={format!("with-{change}")} checked={is_on}
                     oninput={props.on_choose.reform(move |_| toggled)} />
                 { told(&change.label()) }

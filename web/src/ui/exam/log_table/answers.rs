@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::{Asked, Query, TableDraft, TableTopic};
 use crate::session::{ExploreCommand, Store, TableCommand, View, use_store, use_view};
 use crate::texts::{explore, log_table};
-use crate::ui::shared::widgets::Button;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words::log_table::Card;
 use crate::{browser, words};
 
@@ -56,10 +56,8 @@ pub(crate) fn AnswersPanel() -> Html {
             <p class="note">if has_entries { { log_table::ask_entry() } }</p>
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
-                <button type="button" data-testid="ask-class" disabled={!has_vote}
-                    onclick={store.on_click(TableCommand::AskClass)}>
-                    { log_table::ask_class() }
-                </button>
+                <Button test_id="ask-class" label={log_table::ask_class()} is_disabled={!has_vote}
+                    onclick={store.on_click(TableCommand::AskClass)} />
                 <Button test_id="explore-from-table" label={explore::title()} title={explore::from_table()}
                     onclick={store.on_click(search)} />
                 <PrintButton draft={Rc::clone(&draft)} />
@@ -81,8 +79,8 @@ fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
 fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
     let example = |(number, (label, asked)): (usize, &(String, Asked))| {
         html! {
-            <button type="button" data-testid={format!("show-{}-{number}", card.id)} aria-pressed={(shown == Some(*asked)).to_string()}
-                title={matches!(asked, Asked::Leader(_)).then(log_table::show_how)} onclick={show_example(store, *asked)}>{ label }</button>
+            <Button test_id={format!("show-{}-{number}", card.id)} label={label.clone()} weight={Weight::Link} is_pressed={shown == Some(*asked)}
+                title={matches!(asked, Asked::Leader(_)).then(log_table::show_how)} onclick={show_example(store, *asked)} />
         }
     };
     let notes: Html = card
@@ -104,10 +102,8 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
                 }
             </div>
             if !is_shown {
-                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)}
-                    onclick={store.on_click(TableCommand::Cover(others))}>
-                    { log_table::reveal() }
-                </button>
+                <Button test_id={format!("reveal-{}", card.id)} label={log_table::reveal()} class="reveal"
+                    onclick={store.on_click(TableCommand::Cover(others))} />
             } else if card.id == Card::REPAIR {
                 <div class="examples">
                     <Button test_id="play-repair" label={log_table::play()} onclick={store.on_click(TableCommand::PlayRepair)} />

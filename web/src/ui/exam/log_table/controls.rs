@@ -104,12 +104,10 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
                     </details>
                 </Dropdown>
             }
-            <button type="button" data-testid="add-row" data-repeats="true" disabled={draft.table().rows().len() == MAX_ROWS}
-                onclick={store.on_click(TableCommand::Edit(draft.table().with_node_added()))}>{ log_table::add_node() }</button>
-            <button type="button" data-testid="undo-table" data-repeats="true" disabled={!draft.can_undo()}
-                onclick={store.on_click(TableCommand::Undo)}>
-                { log_table::undo() }
-            </button>
+            <Button test_id="add-row" label={log_table::add_node()} repeats=true is_disabled={draft.table().rows().len() == MAX_ROWS}
+                onclick={store.on_click(TableCommand::Edit(draft.table().with_node_added()))} />
+            <Button test_id="undo-table" label={log_table::undo()} repeats=true is_disabled={!draft.can_undo()}
+                onclick={store.on_click(TableCommand::Undo)} />
             <p id="table-note" data-testid="table-note">{ note }</p>
         </div>
     }

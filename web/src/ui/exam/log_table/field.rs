@@ -29,7 +29,8 @@ pub(super) fn field(store: &Store, draft: &TableDraft, text: &str) -> Html {
     });
     let rows = text.split('\n').take(MAX_LINES).count();
     html! {
-        <textarea data-testid="table-text" rows={rows.to_string()} value={text.to_owned()} placeholder={FIRST_TABLE}
+        <textarea class="growing" data-testid="table-text"
+            rows={rows.to_string()} value={text.to_owned()} placeholder={FIRST_TABLE}
             aria-label={log_table::title()} aria-invalid={draft.error.is_some().to_string()} aria-describedby="table-remarks"
             spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
     }

@@ -245,5 +245,5 @@ pub(super) fn check(
     on_toggle: Callback<()>,
 ) -> Html {
     let onchange = Callback::from(move |_: Event| on_toggle.emit(()));
-    html! { <label><input type="checkbox" data-testid={test_id} {checked} {onchange} />{ label }</label> }
+    html! { <label class="ticked"><input type="checkbox" data-testid={test_id} {checked} {onchange} />{ label }</label> }
 }

@@ -30,7 +30,7 @@ pub(super) fn PracticePanel(props: &ExerciseProps) -> Html {
     let on_select = store.on(move |index: usize| PracticeCommand::Next(choices[index]));
     html! {
         <section class="card panel practice-panel" data-testid="panel" tabindex="-1">
-            <label>{ practice::kind() }<Select test_id="practice-kind" {options} {selected} {on_select} /></label>
+            <label class="labelled">{ practice::kind() }<Select test_id="practice-kind" {options} {selected} {on_select} /></label>
             <h2>{ practice::progress() }<small data-testid="practice-score">{ words::practice::score(&progress.practice) }</small></h2>
             { topics(&progress.practice) }
             <p class="note">{ practice::returns() }</p>

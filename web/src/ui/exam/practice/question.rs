@@ -10,7 +10,7 @@ use crate::model::Exercise;
 use crate::session::{PracticeCommand, Store, use_store};
 use crate::texts::{self, practice};
 use crate::ui::cluster::views::question_svg;
-use crate::ui::shared::widgets::{phrase_html, use_lost_focus};
+use crate::ui::shared::widgets::{Button, Weight, phrase_html, use_lost_focus};
 use crate::words;
 
 use super::feedback::Explained;
@@ -47,8 +47,7 @@ fn buttons(store: &Store, exercise: &Exercise) -> Html {
         let is_idle = command == PracticeCommand::Check && exercise.answer().is_none();
         let onclick = store.on_click(command);
         html! {
-            <button key={test_id} type="button" class={classes!(is_main.then_some("primary"))} data-testid={test_id}
-                disabled={is_idle} {onclick}>{ label }</button>
+            <Button {test_id} label={label.to_owned()} key={test_id} weight={Weight::primary_if(is_main)} is_disabled={is_idle} {onclick} />
         }
     };
     let next = PracticeCommand::Next(exercise.chosen_kind());

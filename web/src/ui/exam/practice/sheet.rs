@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, phrase, practice, told};
-use crate::ui::shared::widgets::PtrEq;
+use crate::ui::shared::widgets::{Button, PtrEq, Weight};
 
 use super::paper::sheets;
 
@@ -138,7 +138,7 @@ pub(crate) fn SheetMaker() -> Html {
     };
     let kind = |kind: Kind| {
         html! {
-            <label>
+            <label class="ticked">
                 <input type="checkbox" data-testid={format!("sheet-{}", kind.key())} checked={form.kinds.contains(&kind)}
                     oninput={change(Box::new(move |it, _| it.toggle(kind)))} />{ told(&kind.name()) }
             </label>
@@ -162,7 +162,7 @@ pub(crate) fn SheetMaker() -> Html {
             { number("sheet-variants", practice::variants(), &form.variants, |it, typed| it.variants = typed) }
             { number("sheet-seed", texts::header::seed(), &form.seed, |it, typed| it.seed = typed) }
             <fieldset><legend>{ practice::kinds() }</legend><>{ for Kind::ALL.iter().copied().map(kind) }</></fieldset>
-            <label>
+            <label class="ticked">
                 <input type="checkbox" data-testid="sheet-key" checked={form.has_key}
                     oninput={change(Box::new(|it, _| it.has_key = !it.has_key))} />{ practice::with_key() }
             </label>
@@ -170,9 +170,8 @@ pub(crate) fn SheetMaker() -> Html {
             if let Ok(valid) = &order {
                 <p>{ practice::same_sheet() }{ " " }<code data-testid="sheet-command">{ valid.command() }</code></p>
             }
-            <button type="button" class="primary" data-testid="print-sheet" disabled={!problem.is_empty()} {onclick}>
-                { texts::handout::print() }
-            </button>
+            <Button test_id="print-sheet" label={texts::handout::print()} weight={Weight::Primary} is_disabled={!problem.is_empty()}
+                {onclick} />
             if let Some((order, times)) = (*printed).clone() { <Printer {order} {times} /> }
         </div>
     }

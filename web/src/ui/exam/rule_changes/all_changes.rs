@@ -4,12 +4,11 @@ use glassraft_component::component;
 use glassraft_raft::RuleChange;
 use yew::prelude::*;
 
-use crate::model::Topic;
 use crate::session::{ChangeCommand, use_store, use_view};
 use crate::texts::{exam, rule_changes};
 use crate::ui::cluster::rules::Catalogue;
-use crate::ui::learn::topic_tile;
-use crate::ui::shared::widgets::Hub;
+use crate::ui::learn::broken_rules_tile;
+use crate::ui::shared::widgets::{Button, Hub, Weight};
 use crate::words::rule_changes::{description, label};
 
 #[component]
@@ -19,8 +18,8 @@ pub(crate) fn AllChanges() -> Html {
     let offer = |change: RuleChange| {
         let mistake = change.into();
         html! {
-            <button type="button" data-testid="instructive" title={description(mistake)}
-                onclick={store.on_click(ChangeCommand::Show(mistake))}>{ label(mistake) }</button>
+            <Button test_id="instructive" label={label(mistake)} weight={Weight::Row} title={description(mistake)}
+                onclick={store.on_click(ChangeCommand::Show(mistake))} />
         }
     };
     html! {
@@ -29,7 +28,7 @@ pub(crate) fn AllChanges() -> Html {
                 <h3>{ rule_changes::instructive() }</h3>
                 <div class="instructive">{ for RuleChange::INSTRUCTIVE.iter().copied().map(offer) }</div>
             </section>
-            { topic_tile(&store, &progress, Topic::Rules) }
+            { broken_rules_tile(&store, &progress) }
             <div class="rules" data-testid="rules"><Catalogue is_unfolded=true /></div>
         </Hub>
     }

@@ -56,7 +56,8 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
         }
     });
     html! {
-        <section class="card change-page" data-testid="change" data-change={mistake.name()} aria-labelledby="change-title">
+        <section class="card change-page" data-testid="change" data-change={mistake.name()} data-covered={is_covered.to_string()}
+            aria-labelledby="change-title">
             <header>
                 <Button test_id="cover-verdict" label={action} onclick={toggle} />
                 <h2 id="change-title" data-testid="change-title" tabindex="-1">{ label(mistake) }</h2>

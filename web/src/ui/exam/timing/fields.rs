@@ -86,7 +86,9 @@ pub(super) fn fields(store: &Store, timing: &Timing) -> Html {
         store.on(move |place: usize| TableCommand::Time(before.resized(place + 1).to_string()));
     html! {
         <div class="timing-fields">
-            <label>{ exam::nodes() }<Select test_id="timing-nodes" {options} selected={Some(nodes.len() - 1)} {on_select} /></label>
+            <label class="labelled">
+                { exam::nodes() }<Select test_id="timing-nodes" {options} selected={Some(nodes.len() - 1)} {on_select} />
+            </label>
             <fieldset><legend>{ exam::timeouts() }</legend>{ for timeouts }</fieldset>
             if !delays.is_empty() { <fieldset><legend>{ exam::delays() }</legend>{ for delays }</fieldset> }
         </div>

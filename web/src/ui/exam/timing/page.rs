@@ -67,7 +67,8 @@ pub(crate) fn TimingPage(props: &TimingProps) -> Html {
     html! {
         <Hub name="timing" headline={exam::timing()}>
             <div class="table-text" ref={line}>
-                <textarea data-testid="timing-text" rows={rows.to_string()} value={props.text.to_string()}
+                <textarea class="growing" data-testid="timing-text"
+                    rows={rows.to_string()} value={props.text.to_string()}
                     placeholder={FIRST_TIMING} aria-label={exam::timing_note()}
                     aria-invalid={reply.is_err().to_string()} spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
                 <Dropdown test_id="timing-examples" label={log_table::examples()}>{ examples(&store) }</Dropdown>

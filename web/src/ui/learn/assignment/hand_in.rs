@@ -1,21 +1,19 @@
 //! The last card of an assignment: the link that holds all the student's work.
 
-use glassraft_assignments::{Assignment, Part, Work};
+use glassraft_assignments::{Assignment, Work};
 use yew::prelude::*;
 
 use crate::storage::is_stored;
 use crate::texts;
 use crate::ui::learn::tasks::link_to_hand_in;
+use crate::ui::shared::widgets::Weight;
+
+use super::part::is_lacking;
 
 pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
-    let is_lacking = |part: &Part| {
-        let variant = assignment.variant(work.student(), part);
-        let is_untouched = work.attempt(variant).is_none() && work.answer(variant).is_empty();
-        is_untouched || part.explain.is_some() && work.explanation(variant).trim().is_empty()
-    };
     let numbered = (1_usize..)
         .zip(&assignment.parts)
-        .filter(|(_, part)| is_lacking(part));
+        .filter(|(_, part)| is_lacking(assignment, work, part));
     let lacking: Vec<String> = numbered.map(|(number, _)| number.to_string()).collect();
     html! {
         <section class="card hand-in">
@@ -27,7 +25,7 @@ pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
                 </p>
             }
             if !is_stored(work) { <p class="problem" role="alert">{ texts::assignment::not_stored() }</p> }
-            { link_to_hand_in(work.to_fragment(), "glassraft-assignment.txt") }
+            { link_to_hand_in(work.to_fragment(), "glassraft-assignment.txt", Weight::primary_if(lacking.is_empty())) }
         </section>
     }
 }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts;
+use crate::ui::shared::widgets::{Button, Weight};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NameFormProps {
@@ -46,12 +47,13 @@ pub(super) fn NameForm(props: &NameFormProps) -> Html {
     };
     html! {
         <form class="action" {onsubmit}>
-            <label>
+            <label class="labelled">
                 { label }
                 <input data-testid="student-name" value={(*typed).clone()} maxlength={MAX_STUDENT_CHARS.to_string()}
                     {autocomplete} {oninput} />
             </label>
-            <button class="primary" data-testid="begin-assignment" {disabled}>{ texts::learn::begin() }</button>
+            <Button test_id="begin-assignment" label={texts::learn::begin()} weight={Weight::Primary} is_disabled={disabled}
+                submits=true />
             <small>{ texts::assignment::name_note() }</small>
         </form>
     }

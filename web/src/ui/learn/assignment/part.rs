@@ -18,7 +18,20 @@ pub(super) struct PartProps {
     pub(super) is_own: bool,
 }
 
+/// Whether the student has not yet attempted a part, or has not yet explained it.
+pub(super) fn is_lacking(assignment: &Assignment, work: &Work, part: &Part) -> bool {
+    let variant = assignment.variant(work.student(), part);
+    let is_untouched = work.attempt(variant).is_none() && work.answer(variant).is_empty();
+    is_untouched || part.explain.is_some() && work.explanation(variant).trim().is_empty()
+}
+
 impl PartProps {
+    /// Whether this is the first part that is lacking.
+    pub(super) fn is_next(&self) -> bool {
+        let mut parts = self.assignment.parts.iter();
+        parts.position(|part| is_lacking(&self.assignment, &self.work, part)) == Some(self.index)
+    }
+
     pub(super) fn part(&self) -> &Part {
         &self.assignment.parts[self.index]
     }
@@ -49,9 +62,10 @@ impl PartProps {
                 <header><h3>{ format!("{number}. {title}") }</h3><span>{ words::course::worth(self.part().points) }</span></header>
                 { content }
                 if let Some(question) = &self.part().explain {
-                    <label>
+                    <label class="labelled">
                         { question }
-                        <textarea data-testid={format!("explanation-{number}")} rows="2" maxlength={MAX_EXPLANATION_CHARS.to_string()}
+                        <textarea class="growing" data-testid={format!("explanation-{number}")}
+                            rows="2" maxlength={MAX_EXPLANATION_CHARS.to_string()}
                             readonly={!self.is_own} value={self.work.explanation(variant).to_owned()} {oninput} />
                     </label>
                 }

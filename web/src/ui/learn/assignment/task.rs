@@ -11,6 +11,7 @@ use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts::{assignment, phrase};
 use crate::ui::learn::lessons::paragraphs;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::{browser, words};
 
 use super::part::PartProps;
@@ -46,9 +47,9 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
             <div class="action">
                 <p data-testid={format!("state-{number}")} data-state={state}>{ text }</p>
                 if props.is_own {
-                    <button type="button" class={classes!((state != "done").then_some("primary"))}
-                        data-testid={format!("open-part-{number}")}
-                        onclick={store.on_click(AssignmentCommand::OpenTask(task.clone()))}>{ assignment::open_task() }</button>
+                    <Button test_id={format!("open-part-{number}")} label={assignment::open_task()}
+                        weight={Weight::primary_if(state != "done" && props.is_next())}
+                        onclick={store.on_click(AssignmentCommand::OpenTask(task.clone()))} />
                 } else if let Some(fragment) = attempt.and_then(|(run, _)| part.run_fragment(variant, run)) {
                     <a href={browser::address_with(&fragment)}>{ assignment::watch() }</a>
                 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::Results;
 use crate::texts::{self, experiment};
-use crate::ui::shared::widgets::callback;
+use crate::ui::shared::widgets::{Button, callback};
 use crate::words::experiment::{description, settings, title};
 
 /// The chart on the page as an SVG file.
@@ -53,8 +53,8 @@ pub(super) fn save_buttons(results: &Rc<Results>) -> Html {
     let disabled = !results.is_complete();
     html! {
         <div class="field-buttons">
-            <button type="button" data-testid="chart-svg" {disabled} onclick={svg}>{ experiment::save("SVG").text() }</button>
-            <button type="button" data-testid="chart-csv" {disabled} onclick={csv}>{ experiment::save("CSV").text() }</button>
+            <Button test_id="chart-svg" label={experiment::save("SVG").text()} is_disabled={disabled} onclick={svg} />
+            <Button test_id="chart-csv" label={experiment::save("CSV").text()} is_disabled={disabled} onclick={csv} />
         </div>
     }
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{ExperimentCommand, use_store};
 use crate::texts::{experiment, phrase};
-use crate::ui::shared::widgets::{Select, callback};
+use crate::ui::shared::widgets::{Button, Select, Weight, callback};
 use crate::words::experiment::{knob_name, knob_value, line_name};
 
 use super::table::swatch;
@@ -40,7 +40,7 @@ pub(super) fn Settings(props: &SettingsProps) -> Html {
         )
     };
     let offer = |test_id: &'static str, label: &'static str, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="experiment-offer" data-testid={test_id} {onclick}>{ label }</button> }
+        html! { <Button {test_id} {label} weight={Weight::Link} {onclick} /> }
     };
     let preset = |half: Preset, label| offer(half.name(), label, with_lines(half.experiment()));
     let option = |index: usize| {
@@ -73,16 +73,14 @@ pub(super) fn Settings(props: &SettingsProps) -> Html {
                     <Select key={count} test_id="chosen-line" label={experiment::chosen_line()}
                         options={(0..count).map(option).collect::<Vec<_>>()}
                         selected={Some(line)} on_select={callback(&chosen, |choice, index| choice.set(Some(index)))} />
-                    <button type="button" data-testid="remove-line" onclick={with_lines(shown.without_line(line))}>
-                        { experiment::remove_line() }
-                    </button>
+                    <Button test_id="remove-line" label={experiment::remove_line()} onclick={with_lines(shown.without_line(line))} />
                 }
             </div>
             { for kind.knobs().iter().map(|knob| html! {
                 <Slider key={knob.name()} shown={Rc::clone(shown)} {line} knob={*knob} show={show.clone()} />
             }) }
             if kind == Kind::Failover {
-                <label class="paper-start" title={experiment::paper_start_hint()}>
+                <label class="ticked" title={experiment::paper_start_hint()}>
                     <input type="checkbox" data-testid="paper-start" checked={is_paper} {onchange} />{ experiment::paper_start() }
                 </label>
                 <button type="button" data-testid="keep-line" disabled={count == MAX_LINES}

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::model::Results;
 use crate::session::{ExperimentCommand, Store};
 use crate::texts::experiment;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words::experiment::{Cell, Table};
 
 use super::drawing::toned;
@@ -33,7 +34,8 @@ pub(super) fn numbers(store: &Store, results: &Results, table: &Table) -> Html {
         html! {
             <td>
                 if let Some(onclick) = shown.trial.map(watch) {
-                    <button type="button" data-testid="watch-trial" title={experiment::watch()} {onclick}>{ &shown.text }</button>
+                    <Button test_id="watch-trial" label={shown.text.clone()} weight={Weight::Link} title={experiment::watch()}
+                        {onclick} />
                 } else {
                     { &shown.text }
                 }

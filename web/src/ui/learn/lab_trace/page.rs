@@ -9,7 +9,7 @@ use crate::browser::{TraceError, use_size};
 use crate::session::{OpenTrace, Store, TraceState, use_store, use_view};
 use crate::texts::{notice, teach, trace};
 use crate::ui::cluster::views::{OverviewLayout, trace_columns, trace_indexes};
-use crate::ui::shared::widgets::{FileButton, OnFile, phrase_html, use_lost_focus};
+use crate::ui::shared::widgets::{FileButton, OnFile, Weight, phrase_html, use_lost_focus};
 
 use super::findings::{english, findings, paragraph};
 use super::overview::overview;
@@ -75,7 +75,7 @@ fn waiting(store: &Store, open: Option<&OpenTrace>) -> Html {
         <>
             <h2>{ headline }</h2>
             { content }
-            <FileButton test_id="open-trace" input_test_id="trace-file" label={teach::open_file()}
+            <FileButton test_id="open-trace" input_test_id="trace-file" label={teach::open_file()} weight={Weight::Primary}
                 on_file={OnFile::Unread(store.open_file())} />
         </>
     }

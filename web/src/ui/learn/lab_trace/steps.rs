@@ -1,12 +1,15 @@
 //! The current line, the controls that move to another one, and the two pictures.
 
 use glassraft_traces::{Cell, Moment};
+use icondata_core::Icon;
+use icondata_lu::{LuChevronLeft, LuChevronRight};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::session::{Store, TraceCommand};
 use crate::texts::{duration, logs_view, playback, sequence, trace};
 use crate::ui::cluster::views::{trace_diagram, trace_logs};
+use crate::ui::shared::widgets::Button;
 
 use super::findings::english;
 use super::legend::{roles, with_legend};
@@ -15,12 +18,12 @@ pub(super) fn steps(store: &Store, moment: &Moment, line: u32, width: f64) -> Ht
     // A disabled button would lose the focus.
     let step = |by: i32,
                 test_id: &'static str,
-                sign: &'static str,
+                sign: Icon,
                 label: &'static str,
                 is_possible: bool| {
         html! {
-            <button type="button" data-testid={test_id} aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
-                data-repeats="true" onclick={store.on_click(TraceCommand::Step(by))}>{ sign }</button>
+            <Button {test_id} {label} icon={sign} is_icon_only=true is_idle={!is_possible} repeats=true
+                onclick={store.on_click(TraceCommand::Step(by))} />
         }
     };
     let onchange = store.on(move |event: Event| {
@@ -60,8 +63,8 @@ pub(super) fn steps(store: &Store, moment: &Moment, line: u32, width: f64) -> Ht
     html! {
         <>
             <div class="trace-controls">
-                { step(-1, "trace-back", "←", playback::step_back(), moment.can_step.0) }
-                { step(1, "trace-step", "→", playback::step(), moment.can_step.1) }
+                { step(-1, "trace-back", LuChevronLeft, playback::step_back(), moment.can_step.0) }
+                { step(1, "trace-step", LuChevronRight, playback::step(), moment.can_step.1) }
                 <label>
                     { trace::line() }
                     <input data-testid="trace-line" inputmode="numeric" autocomplete="off" value={line.to_string()} {onchange} />

@@ -7,7 +7,7 @@ use crate::browser;
 use crate::model::{Destination, Item};
 use crate::session::{LearnCommand, SessionCommand, use_store, use_view};
 use crate::texts::scenes;
-use crate::ui::shared::widgets::{Button, terms_html};
+use crate::ui::shared::widgets::{Button, Weight, terms_html};
 use crate::words;
 
 #[derive(PartialEq, Properties)]
@@ -41,9 +41,10 @@ pub(super) fn ChapterEnd(props: &ChapterEndProps) -> Html {
             <div class="scene-buttons">
                 <Button test_id="scene-back" label={scenes::back()} onclick={props.on_back.clone()} />
                 if let Some(next) = props.next {
-                    <button type="button" class="primary" data-testid="scene-next" onclick={store.on_click(LearnCommand::Open(next))}>
-                        { words::course::next(next) }{ " " }<small>{ words::lessons::title(next) }</small>
-                    </button>
+                    <Button test_id="scene-next" label={words::course::next(next)} weight={Weight::Primary}
+                        onclick={store.on_click(LearnCommand::Open(next))}>
+                        { " " }<small>{ words::lessons::title(next) }</small>
+                    </Button>
                 }
             </div>
         </section>

@@ -274,8 +274,8 @@ fn buttons(
     html! {
         <div class="scene-buttons">
             if !is_bare {
-                <button type="button" data-testid="scene-back" data-repeats="true" onclick={store.on_click(SessionCommand::PreviousPause)}
-                    disabled={is_at_start && scene.arrived}>{ texts::scenes::back() }</button>
+                <Button test_id="scene-back" label={texts::scenes::back()} repeats=true
+                    onclick={store.on_click(SessionCommand::PreviousPause)} is_disabled={is_at_start && scene.arrived} />
             }
             if needs_guess {
                 <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}

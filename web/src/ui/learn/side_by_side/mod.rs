@@ -21,7 +21,7 @@ use crate::session::{
     Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_store, use_view,
 };
 use crate::ui::learn::lessons::text_html;
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::ui::shared::widgets::{
     PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus,
 };
@@ -87,9 +87,8 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
                 if !column.is_verdict() { <span class="number">{ number }</span> }
                 { text_html(&column.heading) }
                 if Some(number - 1) == first_covered && *is_covered && !is_voting {
-                    <button type="button" class="primary" data-testid="show-verdicts" onclick={uncover.reform(|_: MouseEvent| ())}>
-                        { texts::scenes::show_answer() }<kbd>{ "→" }</kbd>
-                    </button>
+                    <Button test_id="show-verdicts" label={texts::scenes::show_answer()} weight={Weight::Primary}
+                        shortcut="ArrowRight" onclick={uncover.reform(|_: MouseEvent| ())} />
                 }
                 // The notes of the verdict stand below the table.
                 if !column.is_verdict() { { for column.notes.iter().map(|note| html! { <small>{ text_html(note) }</small> }) } }
@@ -122,8 +121,8 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
                     on_next={uncover.clone()} {on_cover} />
             }
             if is_presenting {
-                <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
-                    aria-label={texts::header::stop_presenting()} onclick={leave}>{ icon(LuX) }</button>
+                <Button test_id="stop-presenting" class="leave" label={texts::header::stop_presenting()} icon={LuX} is_icon_only=true
+                    weight={Weight::Quiet} onclick={leave} />
             }
             if is_full {
                 <Others source={source.clone()} notes={answer.map(|column| column.notes.clone()).unwrap_or_default()} />
@@ -277,9 +276,8 @@ fn Row(props: &RowProps) -> Html {
             <th scope="row">
                 <strong>{ lane.system.name() }</strong>
                 <small>{ words::systems::kind(lane.system) }</small>
-                <button type="button" class="plain" data-testid={format!("go-on-{}", lane.system.id())} onclick={go_on(last)}>
-                    { texts::side_by_side::open_run() }
-                </button>
+                <Button test_id={format!("go-on-{}", lane.system.id())} label={texts::side_by_side::open_run()} weight={Weight::Link}
+                    onclick={go_on(last)} />
             </th>
             { for cells.map(|((index, step), column)| cell(lane.system, step, column, open(index))) }
         </tr>
@@ -309,7 +307,7 @@ fn Others(props: &OthersProps) -> Html {
         .filter(|(scene, _)| scene.source != props.source.text());
     let button = |(scene, title): &(&'static glassraft_lessons::scene::BuiltInScene, String)| {
         let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(scene)));
-        html! { <button type="button" data-testid={format!("scene-{}", scene.name)} onclick={store.on_click(open)}>{ title }</button> }
+        html! { <Button test_id={format!("scene-{}", scene.name)} label={title.clone()} weight={Weight::Link} onclick={store.on_click(open)} /> }
     };
     html! {
         <footer class="card">

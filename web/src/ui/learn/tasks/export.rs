@@ -104,7 +104,7 @@ pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
     let filled = outcome.as_ref().and_then(|result| result.as_ref().ok());
     html! {
         <div class="roster" data-testid="gradebook">
-            <div class="lab-buttons">
+            <div class="button-row">
                 <FileButton test_id="open-gradebook" input_test_id="gradebook-file" label={homework::fill_gradebook()}
                     accept=".csv,.tsv,.txt,text/csv" {on_file} />
                 if state.is_none() { <span>{ homework::gradebook_note() }</span> }
@@ -113,7 +113,7 @@ pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
             <>{ opened.filter(|book| book.column.is_some()).map(|book| controls(book, filled, &state)) }</>
             <div role="status">{ outcome.as_ref().map(report) }</div>
             // The button comes last, so that the teacher passes the warning first.
-            <div class="lab-buttons">{ opened.zip(filled).map(|(book, file)| save_button(&book.name, file)) }</div>
+            <div class="button-row">{ opened.zip(filled).map(|(book, file)| save_button(&book.name, file)) }</div>
         </div>
     }
 }
@@ -164,13 +164,13 @@ fn controls(opened: &Opened, filled: Option<&Filled>, state: &UseStateHandle<Sta
         html! { <Button test_id="gradebook-scale" label={homework::use_maximum()} {onclick} /> }
     });
     html! {
-        <div class="lab-buttons gradebook-policy">
+        <div class="button-row gradebook-policy">
             <label>{ homework::scale_to() }
                 <input data-testid="gradebook-out-of" inputmode="decimal" size="5" value={opened.out_of.clone()} {placeholder} {oninput} />
             </label>
             // The fragment holds the place, so the field is not rebuilt and keeps the focus when the offer goes.
             <>{ offer }</>
-            <label>
+            <label class="ticked">
                 <input type="checkbox" data-testid="gradebook-zeros" checked={opened.zero_missing} {onchange} />
                 { homework::zero_missing() }
             </label>

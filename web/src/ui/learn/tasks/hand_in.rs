@@ -7,7 +7,7 @@ use glassraft_lessons::task::Deed;
 use yew::prelude::*;
 
 use crate::session::{Session, TaskView, use_store};
-use crate::ui::shared::widgets::{Button, CopyButton};
+use crate::ui::shared::widgets::{Button, CopyButton, Weight};
 use crate::{browser, texts};
 
 #[derive(PartialEq, Properties)]
@@ -24,13 +24,17 @@ pub(super) fn HandIn(props: &TaskProps) -> Html {
             <p class="solved">{ texts::tasks::hand_in_solved(task.prepared.title.to_string()).text() }</p>
             { deeds(task) }
             if fragment.is_some() { <p>{ texts::tasks::hand_in_note() }</p> }
-            { link_to_hand_in(fragment, "glassraft-task.txt") }
+            { link_to_hand_in(fragment, "glassraft-task.txt", Weight::Primary) }
         </div>
     }
 }
 
 /// A link with buttons that save and copy it. `None` stands for work that is too long for a link.
-pub(crate) fn link_to_hand_in(fragment: Option<String>, file_name: &'static str) -> Html {
+pub(crate) fn link_to_hand_in(
+    fragment: Option<String>,
+    file_name: &'static str,
+    weight: Weight,
+) -> Html {
     let Some(link) = fragment.map(|it| browser::address_with(&it)) else {
         return html! { <p class="problem">{ texts::tasks::hand_in_too_long() }</p> };
     };
@@ -44,7 +48,8 @@ pub(crate) fn link_to_hand_in(fragment: Option<String>, file_name: &'static str)
             <code data-testid="hand-in-link" tabindex="0">{ link }</code>
             <div class="button-pair">
                 <Button test_id="save-link" label={texts::tasks::save()} onclick={save} />
-                <CopyButton test_id="copy-solution" label={texts::tasks::copy()} text={Callback::from(move |()| copied.clone())} />
+                <CopyButton test_id="copy-solution" label={texts::tasks::copy()} {weight}
+                    text={Callback::from(move |()| copied.clone())} />
             </div>
         </>
     }

@@ -93,7 +93,7 @@ impl Check {
         };
         html! {
             <div class="scroller" tabindex="0" role="group" aria-label={texts::homework::results()}>
-                <table>
+                <table class="wrapping">
                     <thead><tr>{ for headings.iter().map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
                     <tbody>{ rows }</tbody>
                 </table>
@@ -132,7 +132,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let cancel = Callback::from(move |_: MouseEvent| cancelled.set(Some(class.clone())));
     html! {
         <section class="marks" data-testid="marks" data-done={(done == links).to_string()}>
-            <div class="lab-buttons">
+            <div class="button-row">
                 if done == links {
                     { check.summary() }
                 } else {

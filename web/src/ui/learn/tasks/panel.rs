@@ -13,7 +13,7 @@ use crate::session::{EarlierAttempt, LearnCommand, SessionCommand, Store, use_st
 use crate::texts::{self, phrase};
 use crate::ui::learn::lessons::{paragraphs, text_html};
 use crate::ui::learn::rules_on_request::use_rules_on_request;
-use crate::ui::shared::widgets::{Button, use_lost_focus};
+use crate::ui::shared::widgets::{Button, Weight, use_lost_focus};
 use crate::{browser, words};
 
 use super::goals::goals;
@@ -111,8 +111,8 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
             </div>
             if owner != TaskOwner::User {
                 <div class="scene-buttons">
-                    <button type="button" class="primary" data-testid="try-yourself"
-                        onclick={store.on_click(LearnCommand::OpenTask(again))}>{ texts::tasks::try_yourself() }</button>
+                    <Button test_id="try-yourself" label={texts::tasks::try_yourself()} weight={Weight::Primary}
+                        onclick={store.on_click(LearnCommand::OpenTask(again))} />
                 </div>
             } else if task.solved.is_some() && task.variant.is_none() {
                 <SolvedButtons task={Rc::clone(task)} />
@@ -122,10 +122,8 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                     if task.solved.is_none() {
                         { hint_button(&store, hints, all_hints, task.item().is_some() && task.variant.is_none()) }
                     } else if work.is_some() {
-                        <button type="button" class="primary" data-testid="back-to-assignment"
-                            onclick={store.on_click(LearnCommand::LeaveTask)}>
-                            { texts::assignment::back() }
-                        </button>
+                        <Button test_id="back-to-assignment" label={texts::assignment::back()} weight={Weight::Primary}
+                            onclick={store.on_click(LearnCommand::LeaveTask)} />
                     }
                 </div>
             }
@@ -181,10 +179,8 @@ fn attempts(store: &Store, attempts: &[EarlierAttempt]) -> Html {
         html! {
             <li key={attempt.branch.0}>
                 <span title={deeds.clone()}>{ deeds }</span>
-                <button type="button" class="plain" data-testid="attempt"
-                    onclick={store.on_click(SessionCommand::SwitchBranch(attempt.branch))}>
-                    { texts::tasks::go_back() }
-                </button>
+                <Button test_id="attempt" label={texts::tasks::go_back()} weight={Weight::Link}
+                    onclick={store.on_click(SessionCommand::SwitchBranch(attempt.branch))} />
             </li>
         }
     };

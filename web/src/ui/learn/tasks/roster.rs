@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, ChosenFile, OpenError};
 use crate::texts;
-use crate::ui::shared::widgets::{Button, Select};
+use crate::ui::shared::widgets::{Button, Select, Weight};
 
 /// The encodings in which spreadsheets save CSV files.
 const ENCODINGS: [&str; 11] = [
@@ -183,15 +183,14 @@ pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
         <>
             <textarea ref={area} value={state.text.clone()} {oninput} {placeholder} data-testid="homework-links"
                 aria-label={texts::roster::links()} rows="4" wrap="off" spellcheck="false" />
-            <div class="lab-buttons">
+            <div class="button-row">
                 <Button test_id="open-links" label={texts::roster::open_files()} onclick={click_on(files.clone())} />
                 <Button test_id="open-folder" label={texts::roster::open_folder()} onclick={click_on(folder.clone())} />
                 <input ref={files} type="file" multiple=true hidden=true onchange={onchange.clone()} data-testid="links-file" />
                 <input ref={folder} type="file" webkitdirectory=true hidden=true {onchange} data-testid="links-folder" />
                 { props.children.clone() }
-                <button type="button" class="primary" data-testid="homework-check" onclick={form.callback(|this, _| this.check())}>
-                    { texts::roster::check() }
-                </button>
+                <Button test_id="homework-check" label={texts::roster::check()} weight={Weight::Primary}
+                    onclick={form.callback(|this, _| this.check())} />
             </div>
             if state.readings > 0 {
                 <div class="roster">
@@ -272,7 +271,7 @@ fn corrections(form: &Form, state: &State) -> Html {
             }
         });
         html! {
-            <label>{ label }
+            <label class="labelled">{ label }
                 <input {value} {oninput} onchange={form.callback(|this, _| this.check())} placeholder={texts::roster::automatic()}
                     data-testid={test_id} />
             </label>
@@ -303,7 +302,7 @@ fn corrections(form: &Form, state: &State) -> Html {
                 { field("name-columns", texts::roster::name_columns(), chosen.name_columns.clone(), |it, text| it.name_columns = text) }
                 { field("link-columns", texts::roster::link_columns(), chosen.link_columns.clone(), |it, text| it.link_columns = text) }
                 if !state.files.is_empty() {
-                    <label>{ texts::roster::encoding() }
+                    <label class="labelled">{ texts::roster::encoding() }
                         <Select key={Rc::as_ptr(&state.files).addr()} test_id="roster-encoding" {options}
                             selected={encodings().position(|name| name == state.encoding)} {on_select} />
                     </label>

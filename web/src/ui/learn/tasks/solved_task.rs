@@ -1,5 +1,6 @@
 //! A task that is solved: why it worked, and what comes next.
 
+use icondata_lu::LuRotateCcw;
 use std::rc::Rc;
 
 use glassraft_component::component;
@@ -10,7 +11,7 @@ use crate::model::Destination;
 use crate::session::{LearnCommand, SessionCommand, Store, TaskView, use_store};
 use crate::texts::{self, numbers};
 use crate::ui::learn::lessons::{paragraphs, text_html};
-use crate::ui::shared::widgets::{Button, Dialog};
+use crate::ui::shared::widgets::{Button, Dialog, DialogSize, Weight};
 use crate::words;
 
 use super::hand_in::{HandIn, TaskProps};
@@ -45,21 +46,21 @@ pub(super) fn SolvedButtons(props: &TaskProps) -> Html {
     html! {
         <>
             <div class="scene-buttons">
-                <button type="button" data-testid="start-again" title={texts::tasks::start_again()} aria-label={texts::tasks::start_again()}
-                    onclick={store.on_click(LearnCommand::RestartTask)}>{ "↺" }</button>
+                <Button test_id="start-again" label={texts::tasks::start_again()} icon={LuRotateCcw} is_icon_only=true
+                    onclick={store.on_click(LearnCommand::RestartTask)} />
                 <Button test_id="hand-in" label={texts::tasks::hand_in()} onclick={show.reform(|_| true)} />
                 if let Some(next) = next {
-                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(LearnCommand::Open(next))}>
-                        { words::course::next(next) }{ " " }<small>{ words::lessons::title(next) }</small>
-                    </button>
+                    <Button test_id="task-next" label={words::course::next(next)} weight={Weight::Primary}
+                        onclick={store.on_click(LearnCommand::Open(next))}>
+                        { " " }<small>{ words::lessons::title(next) }</small>
+                    </Button>
                 } else {
-                    <button type="button" class="primary" data-testid="task-next"
-                        onclick={store.on_click(SessionCommand::Go(Destination::Learn))}>
-                        { texts::learn::to_path() }
-                    </button>
+                    <Button test_id="task-next" label={texts::learn::to_path()} weight={Weight::Primary}
+                        onclick={store.on_click(SessionCommand::Go(Destination::Learn))} />
                 }
             </div>
-            <Dialog open={*hands_in} on_close={show.reform(|()| false)} title={texts::tasks::hand_in()} test_id="hand-in-dialog">
+            <Dialog open={*hands_in} on_close={show.reform(|()| false)} title={texts::tasks::hand_in()} test_id="hand-in-dialog"
+                size={DialogSize::Small}>
                 <HandIn task={Rc::clone(&props.task)} />
             </Dialog>
         </>

@@ -18,6 +18,7 @@ use yew::prelude::*;
 use crate::model::{FormField, FormSubject};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words;
 
 use input::{FieldProblem, FormInput};
@@ -109,18 +110,15 @@ pub(crate) fn Form(props: &FormProps) -> Html {
             { runs.map(|runs| html! { <p class="note" data-testid="timer">{ words::form::timer(runs).text() }</p> }) }
             if subject.is_timing() { { timing_note(store.view().setup.system_kind()) } }
             <div class="form-buttons">
-                <button type="submit" class="primary" data-testid={format!("{id}-apply")} disabled={nothing}
-                    title={texts::form::apply_hint()}>{ texts::form::apply() }</button>
+                <Button test_id={format!("{id}-apply")} label={texts::form::apply()} submits=true
+                    weight={Weight::primary_if(!typed.is_empty())} is_disabled={nothing} title={texts::form::apply_hint()} />
                 if !subject.is_one_time() {
-                    <button type="button" data-testid={format!("{id}-reset")} title={texts::form::reset_hint()} onclick={reset}>
-                        { texts::form::reset() }
-                    </button>
+                    <Button test_id={format!("{id}-reset")} label={texts::form::reset()} title={texts::form::reset_hint()}
+                        onclick={reset} />
                 }
                 if subject.can_start_run() {
-                    <button type="button" data-testid={format!("{id}-start-run")} title={texts::form::start_run_hint()}
-                        onclick={start_run}>
-                        { texts::form::start_run() }
-                    </button>
+                    <Button test_id={format!("{id}-start-run")} label={texts::form::start_run()} title={texts::form::start_run_hint()}
+                        onclick={start_run} />
                 }
             </div>
         </form>

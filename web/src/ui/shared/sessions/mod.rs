@@ -18,7 +18,7 @@ use crate::session::{use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::dates::when;
 use crate::ui::shared::share::OpenButton;
-use crate::ui::shared::widgets::{Button, Dialog, callback};
+use crate::ui::shared::widgets::{Button, Dialog, Weight, callback};
 use crate::words;
 
 use actions::{ListState, SessionActions};
@@ -101,15 +101,14 @@ fn save(actions: &SessionActions) -> Html {
     });
     html! {
         <>
-            <label class="wide">
+            <label class="labelled wide">
                 <span>{ texts::sessions::name() }</span>
                 <input type="text" data-testid={NAME} placeholder={texts::sessions::name_example()}
                     title={texts::sessions::name_hint()} autofocus=true
                     maxlength={MAX_SESSION_NAME_CHARS.to_string()} autocomplete="off" {onkeydown} />
             </label>
-            <button type="button" class="primary" data-testid="session-save" title={texts::sessions::save_hint()} {onclick}>
-                { texts::sessions::save() }
-            </button>
+            <Button test_id="session-save" label={texts::sessions::save()} weight={Weight::Primary}
+                title={texts::sessions::save_hint()} {onclick} />
         </>
     }
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::model::{MAX_SESSION_NAME_CHARS, SessionSummary};
 use crate::texts::{self, phrase};
 use crate::ui::shared::dates::when;
+use crate::words;
 
 use super::actions::SessionActions;
 
@@ -55,6 +56,7 @@ pub(super) fn row(
                 if is_named {
                     <span>{ saved_at.clone() }</span>
                 }
+                if let Some(item) = summary.item() { <span>{ words::lessons::title(item) }</span> }
                 if !summary.is_link() { <span>{ facts.text() }</span> }
             </div>
             <div class="session-buttons">

@@ -18,7 +18,7 @@ pub(super) fn Files() -> Html {
     });
     html! {
         <Section title={texts::share::files()} note={texts::share::files_note()}>
-            <div class="lab-buttons">
+            <div class="button-row">
                 <Button test_id="save-file" label={texts::share::save()} onclick={save} />
                 <OpenButton />
             </div>
@@ -70,12 +70,12 @@ pub(super) fn Exports() -> Html {
             ExportFormat::Perfetto => texts::share::perfetto(),
         };
         html! {
-            <button key={format.file_name()} type="button" data-testid={format.test_id()} {onclick}>{ name }</button>
+            <Button test_id={format.test_id()} label={name} key={format.file_name()} {onclick} />
         }
     };
     html! {
         <Section title={texts::share::events()} note={texts::share::events_note()}>
-            <div class="lab-buttons">{ for ExportFormat::ALL.into_iter().map(button) }</div>
+            <div class="button-row">{ for ExportFormat::ALL.into_iter().map(button) }</div>
         </Section>
     }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::model::PageView;
 use crate::session::{use_store, use_view};
-use crate::ui::shared::widgets::{Button, CopyButton, Dialog, QrCode};
+use crate::ui::shared::widgets::{Button, CopyButton, Dialog, QrCode, Weight};
 use crate::{browser, texts};
 
 #[component]
@@ -34,9 +34,8 @@ pub(super) fn Links() -> Html {
     };
     html! {
         <section class="lab-section">
-            <h2>{ texts::share::link() }</h2>
-            <div class="lab-buttons">
-                <CopyButton test_id="copy-link" label={texts::share::copy()} text={address} />
+            <div class="button-row">
+                <CopyButton test_id="copy-link" label={texts::share::copy()} weight={Weight::Primary} text={address} />
                 <Button test_id="show-qr-code" label={texts::share::qr_code()} onclick={show_code.reform(|_| true)} />
                 <CopyButton test_id="copy-frame" label={texts::share::copy_frame()} title={texts::share::copy_frame_hint()}
                     text={frame_code} />

@@ -12,9 +12,10 @@ use yew::prelude::*;
 
 use crate::model::Shareable;
 use crate::session::use_view;
-use crate::texts::{handout, plan, share, video};
+use crate::texts::{handout, header, plan, share, video};
 use crate::ui::cluster::tools::branches::Hash;
 use crate::ui::shared::video::{Handout, LectureHandout, VideoMaker};
+use crate::ui::shared::widgets::{TabChoice, tabs};
 
 use files::{Exports, Files};
 use links::Links;
@@ -57,9 +58,11 @@ pub(crate) fn Share() -> Html {
     });
     let buttons = offered.map(|(part, id, label)| {
         let set = shown.setter();
-        html! {
-            <button key={id} type="button" data-testid={format!("share-{id}")} aria-pressed={(part == *shown).to_string()}
-                onclick={move |_| set.set(part)}>{ label }</button>
+        TabChoice {
+            test_id: format!("share-{id}").into(),
+            label,
+            is_chosen: part == *shown,
+            onclick: Callback::from(move |_| set.set(part)),
         }
     });
     let content = match *shown {
@@ -73,7 +76,7 @@ pub(crate) fn Share() -> Html {
     };
     html! {
         <div class="share">
-            <div class="share-parts">{ for buttons }</div>
+            { tabs(header::share(), buttons) }
             <div class="lab">{ content }</div>
         </div>
     }

@@ -36,7 +36,7 @@ pub(super) fn Pictures() -> Html {
     html! {
         <Section title={texts::share::pictures()} note={texts::share::pictures_note()}>
             if let Some(draft) = table { <div class="picture shared-table">{ table_picture(&draft) }</div> }
-            <div class="lab-buttons">
+            <div class="button-row">
                 <Button test_id="save-svg" label="SVG" onclick={save_svg} />
                 <Button test_id="save-png" label="PNG" onclick={save_png} />
             </div>

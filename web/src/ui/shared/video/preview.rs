@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::session::Video;
 use crate::texts::{self, phrase};
-use crate::ui::shared::widgets::PtrEq;
+use crate::ui::shared::widgets::{Button, PtrEq};
 use crate::{browser, words};
 
 use super::drawing::Drawing;
@@ -88,7 +88,7 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
             <figure data-testid="film-preview" data-picture={index.to_string()}>
                 <Image picture={shown.map(|(_, picture)| PtrEq(picture))} is_described=true />
                 <figcaption>
-                    <button type="button" data-testid="film-play" onclick={toggle}>{ label }</button>
+                    <Button test_id="film-play" {label} onclick={toggle} />
                     <progress aria-hidden="true" max={video.duration_ms().to_string()} value={passed_ms.to_string()} />
                     <span>{ time.text() }</span>
                 </figcaption>

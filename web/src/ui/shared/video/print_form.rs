@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{handout, video};
+use crate::ui::shared::widgets::{Button, Weight};
 
 /// The key in local storage for the address at which students find the app.
 const ADDRESS_KEY: &str = "glassraft.public-address";
@@ -50,17 +51,15 @@ pub(super) fn PrintForm(props: &PrintFormProps) -> Html {
             <div class="video-choices">
                 { props.children.clone() }
                 if public.is_none() {
-                    <label>
+                    <label class="labelled">
                         { handout::public_address() }
                         <input type="text" inputmode="url" data-testid="public-address" placeholder="example.org/glassraft/"
                             aria-invalid={is_wrong.to_string()} value={(*typed).clone()} {oninput} />
                     </label>
                     <p>{ handout::why_address() }</p>
                 }
-                <button type="button" class="primary" data-testid="print-handout" disabled={!is_ready}
-                    onclick={|_| browser::print()}>
-                    { handout::print() }
-                </button>
+                <Button test_id="print-handout" label={handout::print()} weight={Weight::Primary} is_disabled={!is_ready}
+                    onclick={|_| browser::print()} />
                 <p>{ handout::print_note() }</p>
                 if let Some(error) = &props.failure { <p class="problem" role="alert">{ video::failure(error).text() }</p> }
             </div>

@@ -15,6 +15,10 @@ pub(crate) enum Weight {
     Usual,
     /// A button without an outline, for what is always at hand.
     Quiet,
+    /// A button that looks like a link, because it leads elsewhere.
+    Link,
+    /// A row in a list of choices.
+    Row,
 }
 
 impl Weight {
@@ -27,6 +31,8 @@ impl Weight {
             Self::Primary => Some("primary"),
             Self::Usual => None,
             Self::Quiet => Some("quiet"),
+            Self::Link => Some("as-link"),
+            Self::Row => Some("list-row"),
         }
     }
 }
@@ -34,7 +40,8 @@ impl Weight {
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
     /// The name for tests.
-    pub(crate) test_id: AttrValue,
+    #[prop_or_default]
+    pub(crate) test_id: Option<AttrValue>,
     /// An explanation in a tooltip.
     #[prop_or_default]
     pub(crate) title: Option<AttrValue>,
@@ -62,6 +69,9 @@ pub(crate) struct ButtonProps {
     /// Whether the choice that it stands for is in force.
     #[prop_or_default]
     pub(crate) is_pressed: Option<bool>,
+    /// Whether it submits the surrounding form.
+    #[prop_or_default]
+    pub(crate) submits: bool,
     /// Whether it opens a dialog.
     #[prop_or_default]
     pub(crate) opens_dialog: bool,
@@ -93,8 +103,9 @@ pub(crate) fn Button(props: &ButtonProps) -> Html {
         None => props.label.clone().into(),
     };
     html! {
-        <button type="button" class={classes!(props.weight.class(), props.icon.map(|_| "with-icon"), props.class.clone())}
-            data-testid={&props.test_id} title={props.title.clone().or(hidden_label.clone())} aria-label={hidden_label}
+        <button type={if props.submits { "submit" } else { "button" }}
+            class={classes!("button", props.weight.class(), props.icon.map(|_| "with-icon"), props.class.clone())}
+            data-testid={props.test_id.clone()} title={props.title.clone().or(hidden_label.clone())} aria-label={hidden_label}
             data-repeats={props.repeats.then_some("true")} disabled={props.is_disabled} aria-disabled={props.is_idle.then_some("true")}
             aria-expanded={state(props.is_expanded)} aria-pressed={state(props.is_pressed)} onclick={props.onclick.clone()}
             aria-haspopup={props.opens_dialog.then_some("dialog")} name={props.name} data-key-of={props.presses}

@@ -5,7 +5,7 @@ use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::button::Button;
+use super::button::{Button, Weight};
 use crate::browser;
 use crate::texts;
 
@@ -18,6 +18,8 @@ pub(crate) struct CopyButtonProps {
     pub(crate) label: &'static str,
     #[prop_or_default]
     pub(crate) title: Option<&'static str>,
+    #[prop_or_default]
+    pub(crate) weight: Weight,
     /// Returns the text to copy.
     pub(crate) text: Callback<(), String>,
 }
@@ -44,5 +46,5 @@ pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
         Some(false) => texts::share::not_copied(),
         None => props.label,
     };
-    html! { <Button test_id={props.test_id} title={props.title} {label} {onclick} /> }
+    html! { <Button test_id={props.test_id} title={props.title} weight={props.weight} {label} {onclick} /> }
 }

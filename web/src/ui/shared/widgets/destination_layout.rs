@@ -13,6 +13,9 @@ pub(crate) struct HubProps {
     /// The name for tests and in the style sheet.
     pub(crate) name: &'static str,
     pub(crate) headline: &'static str,
+    /// Links that stand beside the headline.
+    #[prop_or_default]
+    pub(crate) links: Html,
     pub(crate) children: Html,
 }
 
@@ -22,7 +25,7 @@ pub(crate) fn Hub(props: &HubProps) -> Html {
     html! {
         <main class="hub" id={format!("hub-{}", props.name)} data-testid={props.name}>
             <section class="card" data-testid="panel" tabindex="-1" ref={place}>
-                <h2>{ props.headline }</h2>
+                <div class="hub-headline"><h2>{ props.headline }</h2>{ props.links.clone() }</div>
                 <div class="tiles">{ props.children.clone() }</div>
             </section>
         </main>

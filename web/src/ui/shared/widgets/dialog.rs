@@ -1,6 +1,7 @@
 //! Modal dialogs.
 
 use glassraft_component::component;
+use icondata_lu::LuX;
 use yew::prelude::*;
 
 use crate::browser::{is_closed_by_user, use_modal};
@@ -9,9 +10,30 @@ use crate::session::use_view;
 use crate::texts;
 use crate::ui::shared::dates;
 
-use super::button::Button;
+use super::button::{Button, Weight};
 use super::manual_link::manual_link;
 use super::phrase::phrase_html;
+
+/// How wide a dialog is.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum DialogSize {
+    Small,
+    #[default]
+    Usual,
+    Wide,
+    Full,
+}
+
+impl DialogSize {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Small => "small",
+            Self::Usual => "usual",
+            Self::Wide => "wide",
+            Self::Full => "full",
+        }
+    }
+}
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct DialogContentProps {
@@ -28,6 +50,8 @@ pub(crate) struct DialogProps {
     pub(crate) test_id: &'static str,
     #[prop_or_default]
     pub(crate) manual: Option<ManualPage>,
+    #[prop_or_default]
+    pub(crate) size: DialogSize,
     /// The content. It is rendered only while the dialog is open.
     pub(crate) children: Html,
 }
@@ -52,11 +76,11 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
         html! { <p class="problem" role="alert">{ phrase_html(&dates::notice(&notice)) }</p> }
     });
     html! {
-        <dialog ref={dialog} {onclose}
+        <dialog ref={dialog} {onclose} data-size={props.size.name()}
             aria-labelledby={title_id.clone()} data-testid={props.test_id} data-open={props.open.to_string()}>
             <header>
                 <h2 id={title_id}>{ props.title }</h2>
-                <button type="button" onclick={close}>{ texts::common::close() }</button>
+                <Button label={texts::common::close()} icon={LuX} is_icon_only=true weight={Weight::Quiet} onclick={close} />
                 { props.manual.map(manual_link) }
             </header>
             if props.open {
@@ -74,6 +98,8 @@ pub(crate) struct DialogButtonProps {
     pub(crate) label: &'static str,
     #[prop_or_default]
     pub(crate) manual: Option<ManualPage>,
+    #[prop_or_default]
+    pub(crate) size: DialogSize,
     pub(crate) children: Html,
 }
 
@@ -86,7 +112,8 @@ pub(crate) fn DialogButton(props: &DialogButtonProps) -> Html {
     html! {
         <>
             <Button test_id={button} label={props.label} onclick={show.reform(|_| true)} />
-            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog} manual={props.manual}>
+            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog} manual={props.manual}
+                size={props.size}>
                 { props.children.clone() }
             </Dialog>
         </>

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use crate::browser::{self, ReadFile};
 
-use super::Button;
 use super::callback::callback;
+use super::{Button, Weight};
 
 /// Called with the name and the content of the chosen file, or with the file itself.
 #[derive(Clone, PartialEq)]
@@ -30,6 +30,8 @@ pub(crate) struct FileButtonProps {
     /// The file types to offer, as in HTML; `None` for all.
     #[prop_or_default]
     pub(crate) accept: Option<&'static str>,
+    #[prop_or_default]
+    pub(crate) weight: Weight,
     pub(crate) on_file: OnFile,
 }
 
@@ -54,7 +56,7 @@ pub(crate) fn FileButton(props: &FileButtonProps) -> Html {
     });
     html! {
         <>
-            <Button test_id={props.test_id} title={props.title} label={props.label} {onclick} />
+            <Button test_id={props.test_id} title={props.title} label={props.label} weight={props.weight} {onclick} />
             <input ref={input} type="file" accept={props.accept} hidden=true {onchange} data-testid={props.input_test_id} />
         </>
     }

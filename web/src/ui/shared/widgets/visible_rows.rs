@@ -12,12 +12,15 @@ use super::px::px;
 /// The height of a row before one can be measured, in CSS pixels.
 const FIRST_ROW_PX: f64 = 23.0;
 
+/// How many rows can be in sight beyond those that surely are. The first and the last may be cut, and the header may be lower than a row.
+const PARTLY_VISIBLE_ROWS: usize = 3;
+
 /// The visible rows of a table.
 pub(crate) struct VisibleRows {
     /// The scrolling element.
     pub(crate) scroller: NodeRef,
     pub(crate) onscroll: Callback<Event>,
-    /// The rows to render: the visible ones and one at either end.
+    /// The rows to render: the visible ones and a few at either end.
     pub(crate) drawn: Range<usize>,
     /// The first and the last visible row, counted from 1.
     pub(crate) seen: (usize, usize),
@@ -116,7 +119,7 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
     VisibleRows {
         scroller,
         onscroll,
-        drawn: shown_first.saturating_sub(1)..(end + 1).min(total),
+        drawn: shown_first.saturating_sub(1)..(end + PARTLY_VISIBLE_ROWS).min(total),
         seen: ((shown_first + 1).min(total), end),
         row_px,
     }

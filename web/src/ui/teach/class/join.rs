@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::model::ClassReport;
 use crate::session::{ClassCommand, use_store};
 use crate::texts;
-use crate::ui::shared::widgets::icon;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::ui::shared::widgets::{QrCode, phrase_html};
 
 use super::dots_and_bars::{DotArea, dots};
@@ -65,13 +65,13 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
                     <p role="status">{ phrase_html(&texts::class::phones(class.phones)) }</p>
                     { dots(class.phones, None, area) }
                 </div>
-                <button type="button" class="primary big" data-testid="start-class" onclick={store.on_click(command)}>
-                    { label }<kbd>{ texts::class::next_key() }</kbd>
-                </button>
+                <Button test_id="start-class" {label} weight={Weight::Primary} class="big" onclick={store.on_click(command)}>
+                    <kbd>{ texts::class::next_key() }</kbd>
+                </Button>
                 <p class="fine">{ note }</p>
             </section>
-            <button type="button" class="leave" data-testid="end-class" title={texts::class::end()}
-                aria-label={texts::class::end()} onclick={store.on_click(ClassCommand::Close)}>{ icon(LuX) }</button>
+            <Button test_id="end-class" class="leave" label={texts::class::end()} icon={LuX} is_icon_only=true
+                weight={Weight::Quiet} onclick={store.on_click(ClassCommand::Close)} />
         </main>
     }
 }

@@ -15,7 +15,7 @@ use crate::ui::cluster::playback::ThinTimeline;
 use crate::ui::cluster::rules::RuleLine;
 use crate::ui::cluster::views::Views;
 use crate::ui::learn::lessons::{letter, text_html};
-use crate::ui::shared::widgets::{phrase_html, px};
+use crate::ui::shared::widgets::{Button, Weight, phrase_html, px};
 
 use super::dots_and_bars::{DotArea, bar, dots};
 
@@ -190,9 +190,9 @@ pub(super) fn Count(props: &CountProps) -> Html {
                     { dots(class.phones, Some(class.answered), area) }
                 }
             </div>
-            <button type="button" class="primary big" data-testid="class-next" onclick={on_next.clone()}>
-                { label }<kbd>{ texts::class::next_key() }</kbd>
-            </button>
+            <Button test_id="class-next" {label} weight={Weight::Primary} class="big" onclick={on_next.clone()}>
+                <kbd>{ texts::class::next_key() }</kbd>
+            </Button>
         </footer>
     }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::session::{BranchComparison, SessionCommand, use_branches, use_store, use_view};
 use crate::texts::{self, Voice};
-use crate::ui::shared::widgets::{Select, phrase_html};
+use crate::ui::shared::widgets::{Button, Select, Weight, phrase_html};
 use crate::words;
 
 use super::lanes::lanes_html;
@@ -58,7 +58,7 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
             pair.set(new);
         });
         html! {
-            <label><span>{ label }</span><Select {test_id} options={names} selected={index} on_select={on_choose} /></label>
+            <label class="labelled"><span>{ label }</span><Select {test_id} options={names} selected={index} on_select={on_choose} /></label>
         }
     };
     let onclick = store.on_click(SessionCommand::CompareBranches(chosen));
@@ -78,9 +78,8 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
             <div class="ask-row">
                 { one(0, texts::branches::compare(), "compare-one") }
                 { one(1, texts::branches::compare_with(), "compare-other") }
-                <button type="button" class="primary" data-testid="compare" {onclick} disabled={chosen[0] == chosen[1]}>
-                    { texts::branches::find_difference() }
-                </button>
+                <Button test_id="compare" label={texts::branches::find_difference()} weight={Weight::Primary} {onclick}
+                    is_disabled={chosen[0] == chosen[1]} />
             </div>
             { compared.map(|comparison| comparison_html(&comparison, &branches, (voice, system), &visit)) }
         </section>
@@ -111,7 +110,7 @@ fn comparison_html(
                 <p>
                     <b>{ names[side] }</b>
                     { " " }
-                    <button type="button" data-testid="visit" {onclick}>{ texts::branches::go_there(names[side]).text() }</button>
+                    <Button test_id="visit" label={texts::branches::go_there(names[side]).text()} {onclick} />
                 </p>
                 <p>{ sentence }</p>
                 <small><code>{ &sides.lines[side] }</code></small>
@@ -155,7 +154,7 @@ fn differences(nodes: &[NodeComparison], names: [&str; 2]) -> Html {
         .collect();
     html! {
         <>
-            <table class="differences">
+            <table class="wrapping" data-testid="differences">
                 <thead><tr><td />{ for names.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
                 <tbody>{ for differing }</tbody>
             </table>

@@ -28,7 +28,7 @@ pub(crate) fn Hash() -> Html {
                     { " " }
                     <code data-testid="hash" data-events={events.to_string()}>{ hash }</code>
                 </p>
-                <div class="lab-buttons">
+                <div class="button-row">
                     <CopyButton test_id="copy-hash" label={texts::branches::copy_hash()} {text} />
                 </div>
                 <p class="note">
@@ -42,7 +42,7 @@ pub(crate) fn Hash() -> Html {
         }
     });
     let taking = found.is_none().then(|| {
-        html! { <div class="lab-buttons"><Button test_id="take-hash" label={texts::branches::compute_hash()} onclick={take} /></div> }
+        html! { <div class="button-row"><Button test_id="take-hash" label={texts::branches::compute_hash()} onclick={take} /></div> }
     });
     html! {
         <section class="lab-section">

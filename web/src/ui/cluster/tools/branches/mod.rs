@@ -40,7 +40,7 @@ pub(crate) fn BranchList(props: &DialogContentProps) -> Html {
     html! {
         <>
             <div class="wide-table" tabindex="0" role="region" aria-label={texts::branches::title()}>
-                <table class="branch-list">
+                <table class="wrapping branch-list">
                     <thead>
                         <tr>
                             { column_headers(&[
@@ -118,8 +118,8 @@ fn row(
             <td class="hash" data-testid="branch-hash">{ hash.unwrap_or(texts::branches::computing()) }</td>
             <td class="actions">
                 { buttons }
-                <button type="button" data-testid="branch-delete" disabled={is_active} title={delete_hint}
-                    onclick={store.on_click(SessionCommand::DeleteBranch(id))}>{ texts::branches::delete() }</button>
+                <Button test_id="branch-delete" label={texts::branches::delete()} is_disabled={is_active} title={delete_hint}
+                    onclick={store.on_click(SessionCommand::DeleteBranch(id))} />
             </td>
         </tr>
     }

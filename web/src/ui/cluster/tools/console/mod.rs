@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::model::SearchRequest;
 use crate::session::{SessionCommand, use_store, use_view};
-use crate::ui::shared::widgets::PtrEq;
+use crate::ui::shared::widgets::{Button, PtrEq};
 use crate::words::{self, clipped};
 use crate::{browser, texts};
 
@@ -207,11 +207,11 @@ fn OneEntry(props: &EntryProps) -> Html {
                 <div class="waiting">
                     { waiting }
                     if *reads {
-                        <button type="button" data-testid="console-end" onclick={send(SessionCommand::TypeInput(id, None))}
-                            title={texts::console::end_input_hint()}>{ texts::console::end_input() }</button>
+                        <Button test_id="console-end" label={texts::console::end_input()}
+                            onclick={send(SessionCommand::TypeInput(id, None))} title={texts::console::end_input_hint()} />
                     }
-                    <button type="button" data-testid="console-stop" onclick={send(SessionCommand::StopCommand(id))}
-                        title={texts::console::stop_hint()}>{ texts::console::stop() }</button>
+                    <Button test_id="console-stop" label={texts::console::stop()} onclick={send(SessionCommand::StopCommand(id))}
+                        title={texts::console::stop_hint()} />
                 </div>
             }
         </div>

@@ -42,9 +42,9 @@ pub(crate) fn Status() -> Html {
     let has_console = use_view(|view| view.drawer.is_some());
     let store = use_store();
     let stop = html! {
-        <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>
-            { texts::waiting::stop() }<kbd>{ texts::keys::escape() }</kbd>
-        </button>
+        <Button test_id="stop" label={texts::waiting::stop()} onclick={store.on_click(SessionCommand::Cancel)}>
+            <kbd>{ texts::keys::escape() }</kbd>
+        </Button>
     };
     let dismiss = html! {
         <Button test_id="read" label={texts::common::dismiss()} onclick={store.on_click(SessionCommand::DismissResult)} />

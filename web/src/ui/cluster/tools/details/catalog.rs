@@ -15,7 +15,7 @@ use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::kept_state::use_kept_state;
-use crate::ui::shared::widgets::{callback, clipped_key, density_class, use_rows};
+use crate::ui::shared::widgets::{Button, Weight, callback, clipped_key, density_class, use_rows};
 use crate::words::{self, key_label, readable, shortened};
 
 use super::node_header::head;
@@ -172,9 +172,9 @@ pub(crate) fn CatalogTable() -> Html {
             if background > 0 {
                 <p class="note">
                     { texts::kubernetes::background(background).text() }{ " " }
-                    <button type="button" class="plain" data-testid="background-keys" onclick={toggle}>
-                        { if *shows_background { texts::kubernetes::hide_them() } else { texts::kubernetes::show_them() } }
-                    </button>
+                    <Button test_id="background-keys"
+                        label={if *shows_background { texts::kubernetes::hide_them() } else { texts::kubernetes::show_them() }}
+                        weight={Weight::Link} onclick={toggle} />
                 </p>
             }
             <p class="note" hidden={total == 0}>{ texts::panel::catalogs_note() }</p>

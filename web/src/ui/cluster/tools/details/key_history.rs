@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts;
-use crate::ui::shared::widgets::{Dialog, column_headers};
+use crate::ui::shared::widgets::{Dialog, DialogSize, column_headers};
 use crate::words::{self, readable};
 
 /// The maximum length of the key and of its former values. The newest value is shown whole.
@@ -22,7 +22,8 @@ const MAX_VALUES: usize = 100;
 pub(crate) fn history(of: Option<Key>, open: bool, on_close: &Callback<()>) -> Html {
     let title = texts::history::title();
     html! {
-        <Dialog {open} on_close={on_close.clone()} {title} test_id="history-dialog">
+        <Dialog {open} on_close={on_close.clone()} {title} test_id="history-dialog"
+            size={DialogSize::Wide}>
             { for of.map(|of| html! { <Versions {of} on_leave={on_close.clone()} /> }) }
         </Dialog>
     }
@@ -77,7 +78,7 @@ fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
         <>
             <p class="history-key" data-testid="history-key"><code>{ readable(of, MAX_CHARS) }</code></p>
             <div class="wide-table" tabindex="0" role="region" aria-label={texts::history::title()}>
-                <table class="history">
+                <table class="wrapping history">
                     <thead><tr>{ column_headers(&headers) }{ own_headers }</tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
@@ -199,7 +200,7 @@ fn moment(store: &Store, (event, at): (EventId, Micros), on_leave: &Callback<()>
     let go = on_leave.reform(move |click: MouseEvent| send.emit(click));
     html! {
         <td class="number">
-            <button type="button" class="plain" data-testid="history-go" onclick={go} title={texts::history::go_there_hint()}>
+            <button type="button" class="as-link" data-testid="history-go" onclick={go} title={texts::history::go_there_hint()}>
                 { words::playback::time(at) }
             </button>
         </td>

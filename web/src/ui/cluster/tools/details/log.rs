@@ -270,7 +270,7 @@ fn what(logs: &Logs, logged: &LogEntry, command: &str, on_ask: &Callback<EntryId
     html! {
         <div>
             if logs.may_ask_why {
-                <button type="button" class="plain" data-testid="open-entry" {onclick}><code>{ text }</code></button>
+                <button type="button" class="as-link" data-testid="open-entry" {onclick}><code>{ text }</code></button>
             } else {
                 <code>{ text }</code>
             }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, Violation, use_store, use_view};
 use crate::texts;
+use crate::ui::shared::widgets::{Button, Weight};
 use crate::words;
 
 /// A label for each property. The label of a violated property leads to the event that violated it.
@@ -44,7 +45,7 @@ pub(crate) fn Promises() -> Html {
         let onclick = store.on_click(SessionCommand::GoTo(violation.at.0 + 1));
         html! {
             <li key={promise.name()} class="pill broken" data-testid="promise" data-broken="true">
-                <button type="button" title={violation.evidence} {onclick}>{ format!("✕ {name}") }</button>
+                <Button label={format!("✕ {name}")} weight={Weight::Link} title={violation.evidence} {onclick} />
             </li>
         }
     };

@@ -78,7 +78,7 @@ fn value(store: &Store, fact: &EventField) -> Html {
         return html! { { &fact.value } };
     };
     let onclick = go(store, id);
-    html! { <button type="button" class="plain" {onclick} title={texts::event_list::go_there()}>{ &fact.value }</button> }
+    html! { <button type="button" class="as-link" {onclick} title={texts::event_list::go_there()}>{ &fact.value }</button> }
 }
 
 /// A list item that leads to an event.

@@ -62,7 +62,7 @@ pub(crate) fn Events() -> Html {
                 <h2 class="unseen">{ texts::event_list::title() }</h2>
                 { filters(&context, &listed.types, &filter, &choose) }
                 <div class="listed">
-                    <label>
+                    <label class="ticked">
                         <input type="checkbox" data-testid="list-heartbeats" checked={has_heartbeats} disabled={filter.message.is_some()}
                             onchange={move |_| choose_heartbeats.set(!has_heartbeats)} />
                         { texts::event_list::heartbeats() }

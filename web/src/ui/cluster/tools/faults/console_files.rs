@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::model::{FileError, Notice};
 use crate::session::{SessionCommand, use_store, use_view};
-use crate::ui::shared::widgets::{FileButton, OnFile, Section};
+use crate::ui::shared::widgets::{Button, FileButton, OnFile, Section, Weight};
 use crate::{browser, texts};
 
 /// A button per file for downloading it, and one for adding a file.
@@ -38,9 +38,7 @@ pub(super) fn ConsoleFiles() -> Html {
         };
         html! {
             <li key={name.clone()} data-testid="console-file">
-                <button type="button" class="plain" data-testid="take-file" {onclick} title={texts::share::download_hint()}>
-                    { name }
-                </button>
+                <Button test_id="take-file" label={name.clone()} weight={Weight::Link} {onclick} title={texts::share::download_hint()} />
                 { " " }{ texts::share::bytes(*bytes).text() }
             </li>
         }
@@ -48,7 +46,7 @@ pub(super) fn ConsoleFiles() -> Html {
     html! {
         <Section title={texts::share::console_files()} note={texts::share::console_files_note()}>
             <ul class="files">{ for files.iter().map(row) }</ul>
-            <div class="lab-buttons">
+            <div class="button-row">
                 <FileButton test_id="put-file" input_test_id="console-file-input" label={texts::share::add_file()}
                     on_file={OnFile::Bytes(put)} />
             </div>

@@ -12,7 +12,7 @@ use crate::model::FormSubject;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::shared::form::Form;
-use crate::ui::shared::widgets::{Section, Select};
+use crate::ui::shared::widgets::{Button, Section, Select};
 
 #[component]
 pub(super) fn Members() -> Html {
@@ -27,12 +27,12 @@ pub(super) fn Members() -> Html {
             MembershipChange::Remove(node) => texts::faults::remove_member(node),
         };
         html! {
-            <button key={format!("{step:?}")} type="button" {onclick} disabled={at.is_none()}>{ label.text() }</button>
+            <Button label={label.text()} key={format!("{step:?}")} {onclick} is_disabled={at.is_none()} />
         }
     };
     html! {
         <Section title={texts::faults::members()} note={texts::faults::members_note()}>
-            <div class="lab-buttons">{ for steps.into_iter().map(button) }</div>
+            <div class="button-row">{ for steps.into_iter().map(button) }</div>
         </Section>
     }
 }
@@ -68,7 +68,7 @@ pub(super) fn MemberForms() -> Html {
     let address = asked.map(|(from, node)| {
         html! {
             <>
-                <label class="lab-buttons">
+                <label class="button-row">
                     <span class="muted">{ texts::faults::peer_urls_of() }</span>
                     <Select test_id="address-of" options={names} selected={Some(index)} on_select={choose} />
                 </label>

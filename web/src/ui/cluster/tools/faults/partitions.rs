@@ -9,7 +9,7 @@ use crate::model::FormSubject;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::shared::form::Form;
-use crate::ui::shared::widgets::Section;
+use crate::ui::shared::widgets::{Button, Section};
 
 #[component]
 pub(super) fn Partitions() -> Html {
@@ -30,15 +30,15 @@ pub(super) fn Partitions() -> Html {
             PartitionPreset::Thirds => texts::faults::three_groups(),
         };
         Some(html! {
-            <button key={split.name()} type="button" data-testid={format!("split-{}", split.name())} {onclick}>{ name }</button>
+            <Button test_id={format!("split-{}", split.name())} label={name} key={split.name()} {onclick} />
         })
     });
     let heal = store.on_click(SessionCommand::Act(vec![Action::Heal]));
     html! {
         <Section title={texts::faults::partitions()} note={texts::faults::partitions_note()}>
-            <div class="lab-buttons">
+            <div class="button-row">
                 { for buttons }
-                <button key="heal" type="button" data-testid="heal" disabled={!is_cut} onclick={heal}>{ texts::faults::heal() }</button>
+                <Button test_id="heal" label={texts::faults::heal()} key="heal" is_disabled={!is_cut} onclick={heal} />
             </div>
             <Form key={format!("{} {}", run.0, run.1)} subject={FormSubject::Partition} />
         </Section>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store};
 use crate::texts;
-use crate::ui::shared::widgets::DialogContentProps;
+use crate::ui::shared::widgets::{Button, DialogContentProps, Weight};
 
 /// The dialog in which the user types an event number or a time to go to.
 #[component]
@@ -36,12 +36,12 @@ pub(crate) fn GoTo(props: &DialogContentProps) -> Html {
     html! {
         <>
             <form class="ask-row" {onsubmit}>
-                <label class="wide"><span>{ texts::time_dialogs::place() }</span>
+                <label class="labelled wide"><span>{ texts::time_dialogs::place() }</span>
                     <input ref={input} type="text" data-testid="place" placeholder={texts::time_dialogs::place_example()}
                         autocomplete="off" spellcheck="false" autofocus=true aria-describedby="place-problem"
                         aria-invalid={problem.is_some().to_string()} />
                 </label>
-                <button type="submit" class="primary" data-testid="place-go">{ texts::time_dialogs::go() }</button>
+                <Button test_id="place-go" label={texts::time_dialogs::go()} submits=true weight={Weight::Primary} />
             </form>
             <p class="problem" id="place-problem" role="alert" data-testid="place-problem">{ (*problem).clone() }</p>
             <p class="note">{ texts::time_dialogs::place_note() }</p>

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::model::ConditionPreset;
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts;
-use crate::ui::shared::widgets::{DialogContentProps, Select};
+use crate::ui::shared::widgets::{Button, DialogContentProps, Select, Weight};
 
 /// The content of the dialog. The line follows from the other fields until the user edits it.
 #[derive(Clone, PartialEq)]
@@ -143,13 +143,13 @@ fn preset_row(store: &Store, form: &UseReducerHandle<ConditionForm>, nodes: u8) 
     let node = form.node.map_or(0, |node| usize::from(node.number()));
     html! {
         <div class="ask-row">
-            <label><span>{ texts::time_dialogs::preset() }</span>
+            <label class="labelled"><span>{ texts::time_dialogs::preset() }</span>
                 <Select test_id="until-preset" options={presets.to_vec()} selected={preset} on_select={on_preset} />
             </label>
-            <label hidden={!form.preset.has_node()}><span>{ texts::time_dialogs::preset_node() }</span>
+            <label class="labelled" hidden={!form.preset.has_node()}><span>{ texts::time_dialogs::preset_node() }</span>
                 <Select test_id="until-node" options={names} selected={node} on_select={on_node} />
             </label>
-            <label hidden={!form.preset.has_number()}><span>{ texts::time_dialogs::preset_number() }</span>
+            <label class="labelled" hidden={!form.preset.has_number()}><span>{ texts::time_dialogs::preset_number() }</span>
                 <input type="text" inputmode="decimal" size="6" data-testid="until-number" value={form.number.clone()}
                     {oninput} />
             </label>
@@ -175,12 +175,12 @@ fn line_row(store: &Store, form: &UseReducerHandle<ConditionForm>) -> Html {
     };
     html! {
         <div class="ask-row">
-            <label class="wide"><span>{ texts::time_dialogs::condition() }</span>
+            <label class="labelled wide"><span>{ texts::time_dialogs::condition() }</span>
                 <input type="text" data-testid="until-line" value={form.line.clone()} {oninput} {onkeydown}
                     autocomplete="off" autocapitalize="off" spellcheck="false" autofocus=true
                     aria-invalid={form.error.is_some().to_string()} aria-describedby="until-problem" />
             </label>
-            <button type="submit" class="primary" data-testid="until-run">{ texts::time_dialogs::run() }</button>
+            <Button test_id="until-run" label={texts::time_dialogs::run()} submits=true weight={Weight::Primary} />
         </div>
     }
 }

@@ -24,7 +24,7 @@ jobs:
         # Together, these are all steps of `cargo xtask test --all`.
         include:
           - name: lints
-            steps: fmt clippy eslint go clippy-wasm doc book
+            steps: fmt clippy eslint stylelint go clippy-wasm doc book
           - name: native
             steps: native api library soak
           - name: clients

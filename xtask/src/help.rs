@@ -23,8 +23,8 @@ Builds, tests and measures Glassraft. The commands are:
                          Run the given steps, or else those that need nothing but Rust:
                          fmt clippy native api
                          --all   Run the remaining steps as well:
-                                 eslint go interop conformance clients clippy-wasm doc
-                                 library build book wasm browser soak
+                                 eslint stylelint go interop conformance clients
+                                 clippy-wasm doc library build book wasm browser soak
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample, use the
                                  published build of the app, and add the browser's sweeps,

@@ -19,6 +19,7 @@ mod npm;
 pub(crate) mod protoc;
 pub(crate) mod python;
 mod readers;
+pub(crate) mod stylelint;
 mod wasm_bindgen;
 mod webkit;
 
@@ -141,6 +142,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     if is_for_tests {
         set_up(&ALL_TOOLS)?;
         eslint::find_or_install()?;
+        stylelint::find_or_install()?;
         protoc::find_or_install()?;
     } else {
         set_up(&[Tool::WasmTarget])?;

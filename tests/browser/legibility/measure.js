@@ -1,7 +1,7 @@
 // Finds the texts of the page that cannot be read, because they lie on each other, lie under a shape, or are too small.
 // Hit testing is slow, so it only decides what the boxes and the order of the elements leave open.
 
-/* exported measure */
+/* exported measure, cutTexts */
 
 // Two texts collide if their letters share this many pixels in both directions.
 const MIN_OVERLAP_PX = 2;
@@ -183,16 +183,42 @@ function sizeFaults(line, minFontPx) {
 const hittable = new CSSStyleSheet();
 hittable.replaceSync('* { pointer-events: auto !important } text, tspan { pointer-events: visible !important }');
 
-// The faults of the page as it is, and the size of its smallest letters.
-function measure(minFontPx) {
+// The faults of the page or of one of its parts as it is, and the size of its smallest letters.
+function measure(minFontPx, part = document.body) {
   if (!document.adoptedStyleSheets.includes(hittable)) document.adoptedStyleSheets.push(hittable);
   const [lines, shapes] = [[], []];
-  collect(document.body, { opacity: 1, clip: wholePage(), drawing: null }, { lines, shapes });
-  if (lines.length === 0) throw new Error('the page has no text');
+  collect(part, { opacity: 1, clip: wholePage(), drawing: null }, { lines, shapes });
+  if (lines.length === 0 && part === document.body) throw new Error('the page has no text');
   const faults = lines.flatMap((line, number) => [
     ...coverFaults(line, number, shapes),
     ...overlapFaults(line, number, lines),
     ...sizeFaults(line, minFontPx),
   ]);
   return { faults, smallestPx: Math.min(...lines.map(line => line.px)) };
+}
+
+// The box beyond whose sides an element is hidden. It is `null` if the user can scroll there, or if an ellipsis marks the cut.
+function cuttingBox(element) {
+  for (let outer = element; outer !== document.body; outer = outer.parentElement) {
+    const style = getComputedStyle(outer);
+    if (style.overflowX === 'visible' || style.display === 'inline' || style.display === 'contents') continue;
+    const isKnown = ['auto', 'scroll'].includes(style.overflowX) || style.textOverflow === 'ellipsis';
+    return isKnown ? null : outer.getBoundingClientRect();
+  }
+  return wholePage();
+}
+
+// The texts that lose letters at the side of the window or of an element around them, or that stick out of their button.
+function cutTexts(part) {
+  const lines = [];
+  collect(part, { opacity: 1, clip: wholePage(), drawing: null }, { lines, shapes: [] });
+  const isCut = ({ node, element }) => {
+    const range = new Range();
+    range.selectNode(node);
+    const cut = cuttingBox(element);
+    const limits = cut ? [cut, element.closest('button')?.getBoundingClientRect() ?? cut] : [];
+    const isBeyond = box => limits.some(({ left, right }) => box.left < left - MIN_OVERLAP_PX || box.right > right + MIN_OVERLAP_PX);
+    return boxesOf(range, element).some(isBeyond);
+  };
+  return lines.filter(isCut).map(line => `${quoted(line)} is cut`);
 }

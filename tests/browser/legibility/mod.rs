@@ -1,6 +1,8 @@
 //! Every text can be read at every pause of every lesson, in each view and window: no text lies on another or under a
 //! shape, and none is too small.
 
+mod other_screens;
+
 use anyhow::{Context as _, Result, ensure};
 use glassraft_lessons::scene::{BuiltInScene, Scene, built_in_scenes};
 use glassraft_sample::{is_full, report, seed, shuffled};

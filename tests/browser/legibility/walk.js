@@ -3,10 +3,13 @@
 // Painting a pause takes far longer than measuring it. This script therefore delivers the animation frames and the
 // changes of size itself, so that a whole lesson passes without the browser painting anything.
 
-/* global measure, testClock */
+/* global cutTexts, measure, testClock, touch */
 
-// The longest wait for the page.
+// The longest waits for the page, in frames and in real time.
 const MAX_FRAMES = 20000;
+const MAX_WAIT_MS = 20000;
+// A screen takes fewer frames than this to prepare its run and learn its sizes.
+const FRAMES_TO_APPEAR = 6;
 // Yew renders in a chain of microtasks that is shorter than this.
 const MAX_MICROTASKS = 20;
 
@@ -40,6 +43,14 @@ async function repeatUntil(what, isMet, step = testClock.tick) {
   }
 }
 
+async function finishLayout() {
+  for (const animation of document.getAnimations()) {
+    if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
+  }
+  for (const listener of sizeListeners.values()) listener([]);
+  await rendered();
+}
+
 // Lets the app work until it wants no further frame, and all of its parts know their sizes.
 async function settle() {
   await rendered();
@@ -47,18 +58,23 @@ async function settle() {
   await repeatUntil('a still page', () => seen === changes, async () => {
     await repeatUntil('the last frame', () => !testClock.wantsFrame());
     seen = changes;
-    for (const animation of document.getAnimations()) {
-      if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
-    }
-    for (const listener of sizeListeners.values()) listener([]);
-    await rendered();
+    await finishLayout();
   });
 }
 
-async function openAddress(address) {
+// Lets a screen appear. It need not come to rest, because a task plays for ever.
+async function appear() {
+  await rendered();
+  for (let frame = 0; frame < FRAMES_TO_APPEAR; frame++) {
+    await testClock.tick();
+    await finishLayout();
+  }
+}
+
+async function openAddress(address, wait = settle) {
   history.replaceState(null, '', address);
   dispatchEvent(new Event('hashchange'));
-  await settle();
+  await wait();
 }
 
 // Shows the views of the current pause one after the other. A pause whose question has a figure has only that.
@@ -130,4 +146,37 @@ async function measureLesson(lesson, suffix, minFontPx) {
   return results;
 }
 
-window.legibility = { measure, measureLesson, screens };
+// A page scrolls beneath the bars that stay in their places, so each of those is measured by itself.
+function faultsBesideBars(part, minFontPx) {
+  const staysInPlace = element => element.checkVisibility() && ['fixed', 'sticky'].includes(getComputedStyle(element).position);
+  const bars = [...part.querySelectorAll('*')].filter(staysInPlace);
+  const isBeside = ({ area }) => bars.every(bar => !touch(area, bar.getBoundingClientRect()));
+  const own = bars.flatMap(bar => measure(minFontPx, bar).faults);
+  return [...measure(minFontPx, part).faults.filter(isBeside), ...own];
+}
+
+async function dropFile(text) {
+  const before = document.querySelector('main').textContent;
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], 'file'));
+  named('app').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  await testClock.until(() => document.querySelector('main').textContent !== before, MAX_WAIT_MS);
+  await appear();
+}
+
+// Opens an address, drops a file there, clicks the named elements in turn, and returns the faults of what is then on top.
+async function measureScreen(address, file, clicks, minFontPx) {
+  for (const dialog of document.querySelectorAll('dialog[open]')) dialog.close();
+  await openAddress(address, appear);
+  if (file) await dropFile(file);
+  for (const name of clicks) {
+    if (!await testClock.until(() => named(name), MAX_WAIT_MS)) throw new Error(`there is no ${name}`);
+    named(name).click();
+    await appear();
+  }
+  const top = document.querySelector('dialog[open]') ?? document.body;
+  const isTooWide = top.scrollWidth > top.clientWidth + 1;
+  return [...faultsBesideBars(top, minFontPx).map(fault => fault.says), ...cutTexts(top), ...(isTooWide ? ['it scrolls sideways'] : [])];
+}
+
+window.legibility = { measure, measureLesson, measureScreen, screens };

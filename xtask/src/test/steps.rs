@@ -85,12 +85,18 @@ pub(super) static BASIC: [Step; 4] = [
 ];
 
 /// The steps that `--all` adds. Those that mostly wait come early, so that the app is compiled meanwhile.
-pub(super) static FURTHER: [Step; 13] = [
+pub(super) static FURTHER: [Step; 14] = [
     Step {
         name: "eslint",
         what: "the linter for JavaScript",
         tools: &[Node],
         run: eslint,
+    },
+    Step {
+        name: "stylelint",
+        what: "the linter for style sheets",
+        tools: &[Node],
+        run: stylelint,
     },
     Step {
         name: "go",
@@ -222,6 +228,20 @@ fn eslint(_: &Input<'_>) -> Result<()> {
     eslint.arg(modules.join("eslint/bin/eslint.js"));
     eslint.args(["--config", "tests/tools/eslint/eslint.config.cjs"]);
     check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
+}
+
+fn stylelint(_: &Input<'_>) -> Result<()> {
+    let modules = setup::stylelint::find_or_install()?;
+    let mut stylelint = command("node");
+    stylelint.arg(modules.join("stylelint/bin/stylelint.mjs"));
+    stylelint
+        .args([
+            "--config",
+            "tests/tools/stylelint/stylelint.config.cjs",
+            "--config-basedir",
+        ])
+        .arg(modules);
+    check(stylelint.args(["web/style/*.css", "common/manual/*.css"]))
 }
 
 fn go(input: &Input<'_>) -> Result<()> {

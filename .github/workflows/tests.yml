@@ -26,7 +26,7 @@ jobs:
           - name: lints
             steps: fmt clippy eslint stylelint go clippy-wasm doc book
           - name: native
-            steps: native api library soak
+            steps: native library soak
           - name: clients
             steps: interop conformance clients
           - name: browser

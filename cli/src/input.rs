@@ -7,6 +7,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use glassraft_base::stdio::{MAX_LINE_BYTES, TextError, decode_text};
 use glassraft_run::{Recording, Run};
 use glassraft_share::limits::Size;
@@ -64,8 +65,6 @@ pub(crate) struct Lines {
     reader: Box<dyn BufRead>,
     /// The name for error messages.
     name: String,
-    /// The encoding, which is unknown until the first line is read.
-    encoding: Option<Encoding>,
     /// Lines that were read together with an earlier one. Only `\n` ends a line for `reader`, and old Mac files
     /// have none.
     waiting: VecDeque<String>,
@@ -86,10 +85,12 @@ impl Lines {
     /// The file cannot be opened.
     pub(crate) fn open(path: Option<&Path>) -> anyhow::Result<Self> {
         let Input { reader, name, .. } = Input::open(path.unwrap_or(Path::new("-")))?;
+        let as_utf_8 = DecodeReaderBytesBuilder::new()
+            .utf8_passthru(true)
+            .build(reader);
         Ok(Self {
-            reader: Box::new(BufReader::new(reader)),
+            reader: Box::new(BufReader::new(as_utf_8)),
             name,
-            encoding: None,
             waiting: VecDeque::new(),
         })
     }
@@ -106,7 +107,7 @@ impl Lines {
         let Some(line) = line else {
             return Ok(None);
         };
-        let text = match decode_text(line.clone()) {
+        let text = match decode_text(&line) {
             Ok(text) => text,
             Err(error) => {
                 let shown = String::from_utf8_lossy(&line)
@@ -120,88 +121,20 @@ impl Lines {
         Ok(Some(Ok(self.waiting.pop_front().unwrap_or_default())))
     }
 
-    /// The next line as a small file of its own: with its end, and with the byte-order mark of UTF-16.
+    /// The next line with its end, or the beginning of one that is too long.
     fn read_line(&mut self) -> io::Result<Option<Vec<u8>>> {
-        let (encoding, mut line) = match self.encoding {
-            Some(encoding) => (encoding, encoding.mark().to_vec()),
-            // The first line begins with the mark itself.
-            None => (Encoding::of(self.reader.fill_buf()?), Vec::new()),
-        };
-        self.encoding = Some(encoding);
-        let mark_len = line.len();
-        let is_cut = encoding.read_line(&mut self.reader, &mut line)?;
-        if line.len() == mark_len {
-            return Ok(None);
+        // There is room for one more character, so that a line that is too long stays so.
+        let limit = MAX_LINE_BYTES + char::MAX_LEN_UTF8;
+        let mut line = Vec::new();
+        let read = (&mut self.reader)
+            .take(limit as u64)
+            .read_until(b'\n', &mut line)?;
+        if read == limit && !line.ends_with(b"\n") {
+            self.reader.skip_until(b'\n')?;
+            // The cut may lie inside a character.
+            line = String::from_utf8_lossy(&line).into_owned().into_bytes();
         }
-        if is_cut {
-            let mut rest = Vec::new();
-            while encoding.read_line(&mut self.reader, &mut rest)? {
-                rest.clear();
-            }
-            // Do not cut inside a character.
-            if let Err(TextError::NotUtf8 { at } | TextError::NotUtf16 { at }) =
-                decode_text(line.clone())
-                && at + MAX_CHARACTER_BYTES > line.len()
-            {
-                line.truncate(at);
-            }
-        }
-        Ok(Some(line))
-    }
-}
-
-const MAX_CHARACTER_BYTES: usize = 4;
-
-/// How the lines of a file are encoded.
-#[derive(Clone, Copy, Debug)]
-enum Encoding {
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-}
-
-impl Encoding {
-    /// The encoding of a file that starts with these bytes.
-    fn of(start: &[u8]) -> Self {
-        match start {
-            [0xff, 0xfe, ..] => Self::Utf16Le,
-            [0xfe, 0xff, ..] => Self::Utf16Be,
-            _ => Self::Utf8,
-        }
-    }
-
-    /// The byte-order mark, if the text cannot be decoded without it.
-    fn mark(self) -> &'static [u8] {
-        match self {
-            Self::Utf8 => b"",
-            Self::Utf16Le => b"\xff\xfe",
-            Self::Utf16Be => b"\xfe\xff",
-        }
-    }
-
-    /// Appends the bytes up to the next `\n`. Returns whether the line is longer than the limit, so that a part of it
-    /// is still to be read.
-    fn read_line(self, reader: &mut dyn BufRead, line: &mut Vec<u8>) -> io::Result<bool> {
-        let (end, unit_bytes): (&[u8], usize) = match self {
-            Self::Utf8 => (b"\n", 1),
-            Self::Utf16Le => (b"\n\0", 2),
-            Self::Utf16Be => (b"\0\n", 2),
-        };
-        let last = end[end.len() - 1];
-        // The limit allows for one more character, so that an overlong line is still too long once an incomplete character at its
-        // end has been cut off.
-        let limit = (MAX_LINE_BYTES + MAX_CHARACTER_BYTES) * unit_bytes;
-        let mut reader = reader.take(limit as u64);
-        loop {
-            let read = reader.read_until(last, line)?;
-            // In UTF-16, the two bytes of `\n` can also be the halves of two neighbouring characters, so they must be aligned.
-            if line.len().is_multiple_of(unit_bytes) && line.ends_with(end) {
-                return Ok(false);
-            }
-            if read == 0 || !line.ends_with(&[last]) {
-                return Ok(reader.limit() == 0);
-            }
-        }
+        Ok((read > 0).then_some(line))
     }
 }
 
@@ -309,7 +242,7 @@ pub(crate) fn read_file(path: &OsStr) -> anyhow::Result<(String, String)> {
 /// The file cannot be read, has more than `most` bytes, or is not a text.
 pub(crate) fn read_text(path: &OsStr, most: usize) -> anyhow::Result<(String, String)> {
     let (name, bytes) = read_bytes(path, most)?;
-    let text = decode_text(bytes).with_context(|| name.clone())?;
+    let text = decode_text(&bytes).with_context(|| name.clone())?;
     Ok((name, text))
 }
 

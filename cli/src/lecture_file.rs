@@ -33,7 +33,6 @@ pub(crate) fn print_outline(lecture: &Lecture, output: &mut Output) -> anyhow::R
             Content::Change(change) => ("change", change.to_string()),
             Content::Vote(vote) => ("vote", vote.question.to_string()),
             Content::Experiment(experiment) => ("chart", experiment.to_string()),
-            _ => continue,
         };
         writeln!(
             output,

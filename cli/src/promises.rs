@@ -1,22 +1,13 @@
-//! Reports broken promises.
+//! Reports violated properties.
 
-use std::io::{IsTerminal, Write as _};
+use std::io::Write as _;
 
 use glassraft_run::check::RunObserver;
 use glassraft_world::promises::Verdict;
 
 use crate::status::Status;
 
-/// Returns "violated" for a terminal, as in the app and the manual, and "broken" for a pipe or a file, because scripts search for it.
-pub(crate) fn violated(stream: &impl IsTerminal) -> &'static str {
-    if stream.is_terminal() {
-        "violated"
-    } else {
-        "broken"
-    }
-}
-
-/// Prints each broken or undecided promise to standard error. Returns the exit status.
+/// Prints each violated or undecided property to standard error. Returns the exit status.
 pub(crate) fn report(observer: &RunObserver) -> Status {
     let observer = observer.concluded();
     let mut status = Status::Success;
@@ -32,8 +23,7 @@ pub(crate) fn report(observer: &RunObserver) -> Status {
         let at = at.0;
         let _stderr_closed = writeln!(
             std::io::stderr(),
-            "glassraft: {name} was {} by event {at}: {evidence}",
-            violated(&std::io::stderr())
+            "glassraft: {name} was violated by event {at}: {evidence}"
         );
     }
     for promise in observer.undecided() {

@@ -80,8 +80,8 @@ fn these_lines_succeed() {
         ("exec a --help b --oops", "usage: glassraft exec"),
         ("task check -h", "usage: glassraft task"),
         ("live --attach -h", "usage: glassraft live"),
-        ("scene --list --oops", "an-election"),
-        ("scene none --list=x --help", "an-election"),
+        ("lesson --list --oops", "an-election"),
+        ("lesson none --list=x --help", "an-election"),
         ("soak --break list --oops", "apply-twice\n"),
         (
             "soak --jobs 0 --break apply-twice --break=list",
@@ -158,8 +158,8 @@ fn these_lines_are_refused() {
         ("--strict --no-open exec", "unexpected argument \"exec\""),
         ("--strict check -x", "`glassraft check --help'"),
         ("scen", "did you mean `scene'?"),
-        ("scene --oops --list", "invalid option '--oops'"),
-        ("scene --program --list", "FILE is missing"),
+        ("lesson --oops --list", "invalid option '--oops'"),
+        ("lesson --program --list", "FILE is missing"),
         ("task --csv -- check", "needs one FILE"),
         ("soak --break oops --break list", "there is no rule `oops'"),
         (
@@ -228,45 +228,22 @@ fn the_changelog_begins_with_the_version_that_is_printed() {
 }
 
 #[test]
-fn scene_is_an_alias_for_lesson() {
-    for (line, status) in [
-        ("NAME --list", 0),
-        ("NAME --list --oops", 0),
-        ("NAME --text --seed 1 an-election", 0),
-        ("NAME --help", 0),
-        ("help NAME", 0),
-        ("man NAME", 0),
-        ("NAME", 2),
-        ("NAME --txt", 2),
-        ("NAME --program --list", 2),
-    ] {
-        let run = |name| run_in_folder(line.replace("NAME", name).split(' '));
-        let lesson = run("lesson");
-        assert_eq!(lesson.status.code(), Some(status), "{line}");
-        assert_eq!(lesson, run("scene"), "{line}");
-    }
-}
-
-#[test]
-fn page_port_is_an_alias_for_app_port() {
+fn a_taken_port_for_the_app_is_named() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let port = taken.local_addr().expect("it has an address").port();
-    for option in ["--app-port", "--page-port"] {
-        let line = format!("class --no-open --listen 127.0.0.1 --port 0 {option} {port}");
-        let errors = text(&run_in_folder(line.split(' ')).stderr);
-        let expected = format!("cannot serve the app on port {port}: ");
-        assert!(errors.contains(&expected), "{option}: {errors}");
-    }
+    let line = format!("class --no-open --listen 127.0.0.1 --port 0 --app-port {port}");
+    let errors = text(&run_in_folder(line.split(' ')).stderr);
+    let expected = format!("cannot serve the app on port {port}: ");
+    assert!(errors.contains(&expected), "{errors}");
 }
 
 #[test]
-fn the_list_of_subcommands_includes_aliases_and_help() {
+fn the_list_of_subcommands_includes_help() {
     let help = text(&output(&["--help"], b"").stdout);
     let line = |name| {
         let mut lines = help.lines().map(str::trim);
         lines.find(|line| line.starts_with(name)).expect(name)
     };
-    assert!(line("lesson ").ends_with(": scene]"), "{help}");
     assert!(line("help ").ends_with("for a subcommand"), "{help}");
 }
 
@@ -307,14 +284,11 @@ fn a_reader_that_has_left_is_no_error() {
 fn completions_have_subcommands_options_and_values() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let script = text(&output(&["completions", shell], b"").stdout);
-        for word in SUBCOMMANDS.into_iter().chain([
-            "scene",
-            "tls-server-name",
-            "nemesis",
-            "strict",
-            "app-port",
-            "page-port",
-        ]) {
+        for word in
+            SUBCOMMANDS
+                .into_iter()
+                .chain(["tls-server-name", "nemesis", "strict", "app-port"])
+        {
             assert!(script.contains(word), "{shell}: {word}");
         }
         // clap completes no values in the two other shells.
@@ -333,7 +307,6 @@ fn the_man_page_of_each_subcommand_has_the_options_of_its_help() {
     let read = |name: &str| fs::read_to_string(pages.join(name)).expect("the page was written");
     let general = read("glassraft.1");
     assert_eq!(general, text(&output(&["man"], b"").stdout));
-    assert_eq!(read("glassraft-scene.1"), read("glassraft-lesson.1"));
     for name in SUBCOMMANDS {
         assert!(
             general.contains(&format!("glassraft\\-{name}(1)")),

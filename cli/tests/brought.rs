@@ -179,7 +179,7 @@ fn a_finding_is_printed_although_its_file_cannot_be_written() {
     let finding = text(&printed.stdout);
     let error = text(&printed.stderr);
     assert!(
-        finding.contains("was broken") && finding.contains("#modified-raft="),
+        finding.contains("was violated") && finding.contains("#modified-raft="),
         "{finding}"
     );
     assert!(error.contains(".json: "), "{error}");

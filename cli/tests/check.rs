@@ -305,7 +305,7 @@ fn files_of_other_systems_get_the_same_verdict() {
     let output = output(&["check", "-"], b"0\0 \0:\0i\0");
     let said = text(&output.stderr);
     assert!(
-        said.contains("standard input: it is UTF-16 without a byte-order mark"),
+        said.contains("standard input: it is not UTF-8, or UTF-16 with a byte-order mark"),
         "{said}"
     );
 }

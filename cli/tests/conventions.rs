@@ -261,7 +261,6 @@ fn a_page_of_the_manual_has_several_names() {
     }
     for (name, heading) in [
         ("task check", "# Homework"),
-        ("scene", "# Writing lessons"),
         ("docs/embedding.md#good-to-know", "## Embedding"),
         ("paper", "## How etcd differs"),
         ("paper#elections", "### Elections"),

@@ -142,7 +142,7 @@ fn invalid_lines_are_reported_and_later_lines_run() {
     );
     let said = text(&result.stdout);
     for expected in [
-        "bash: the line cannot be read: it is not UTF-8 (at byte 12)\n[exit 2]",
+        "bash: the line cannot be read: it is not UTF-8, or UTF-16 with a byte-order mark; save it as UTF-8\n[exit 2]",
         "looking for matching `''\n[exit 2]",
         "there is no node n9 (the nodes are n1 to n5)",
         "$ expect leader\n[exit 0]\n",
@@ -190,7 +190,7 @@ fn files_of_other_systems_give_the_same_output() {
     }
     let unmarked: Vec<u8> = lines.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let refused = text(&output(&["exec"], &unmarked).stdout);
-    assert!(refused.contains("it is UTF-16 without a byte-order mark"));
+    assert!(refused.contains("or UTF-16 with a byte-order mark"));
 }
 
 /// PowerShell can write UTF-16 into a pipe.

@@ -51,17 +51,35 @@ fn names_keep_their_letters_in_tables_and_archives() {
     let chinese = b"\xcd\xf5\xd0\xa1\xc3\xf7";
     let japanese = b"\x8eR\x93c\x91\xbe\x98Y";
     for (bytes, name) in [
-        (table(b"\x8a\xe1rka O\x92Neil C\x9cur"), "Šárka O’Neil Cœur"),
+        (
+            table(b"Ren\xe9e O\x92Neil M\xfcller"),
+            "Renée O’Neil Müller",
+        ),
         (table(b"Ji\xf8\xed Dvo\xf8\xe1k"), "Jiří Dvořák"),
         (table(chinese), "王小明"),
         (table(japanese), "山田太郎"),
-        (archive(chinese), "王小明"),
-        (archive(japanese), "山田太郎"),
-        (archive(b"Jo\xc6o M\x81ller"), "João Müller"),
+        (archive("João 王".as_bytes()), "João 王"),
+        (archive(b"Ren\x82 M\x81ller"), "René Müller"),
     ] {
         let printed = check(&bytes, &[]);
         assert!(printed.contains(name), "{name}: {printed}");
     }
+    // An archive does not say which code page its names are in, so the check says which one it has assumed.
+    for (bytes, encoding, name) in [
+        (chinese.as_slice(), "gbk", "王小明"),
+        (japanese, "shift_jis", "山田太郎"),
+    ] {
+        let assumed = check(&archive(bytes), &[]);
+        assert!(
+            assumed.contains("not Unicode, so they were read as IBM437"),
+            "{assumed}"
+        );
+        assert!(check(&archive(bytes), &["--encoding", encoding]).contains(name));
+    }
+    // These bytes spell a name in two code pages, so the check says which one it has assumed.
+    let mixed = table(b"\x8a\xe1rka C\x9cur");
+    assert!(check(&mixed, &[]).contains("not Unicode, so it was read as windows-125"));
+    assert!(check(&mixed, &["--encoding", "windows-1252"]).contains("Šárka Cœur"));
     assert!(check(&table(b"M\x9fller"), &["--encoding", "macintosh"]).contains("Müller"));
 }
 

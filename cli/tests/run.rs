@@ -176,7 +176,7 @@ fn a_violated_property_gives_status_1_and_a_message() {
         out.contains("$ expect a promise is broken\n[exit 0]\n"),
         "{out}"
     );
-    let (_, at) = error.split_once("broken by event ").expect(&error);
+    let (_, at) = error.split_once("violated by event ").expect(&error);
     let event = at.split(':').next().expect("a number");
     assert!(error.starts_with("glassraft: "), "{error}");
     assert!(out.contains(&format!("broken by event {event}")), "{out}");
@@ -200,7 +200,7 @@ fn a_recording_with_a_violated_property_gives_status_1() {
     let arguments = ["run", "-", "--format", "summary", "--until", until];
     let output = output(&arguments, file.as_bytes());
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stderr).contains(" was broken by event "));
+    assert!(text(&output.stderr).contains(" was violated by event "));
     assert!(text(&output.stdout).contains(": broken by event "));
 }
 
@@ -262,5 +262,5 @@ fn invalid_input_is_reported_with_status_2() {
         assert_eq!(output.status.code(), Some(2), "{arguments:?}");
     }
     let bytes = output(&["link", "-"], b"{\"a\xff");
-    assert!(text(&bytes.stderr).contains("it is not UTF-8 (at byte 3)"));
+    assert!(text(&bytes.stderr).contains("it is not UTF-8"));
 }

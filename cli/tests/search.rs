@@ -6,7 +6,7 @@ use glassraft_experiments::Kind;
 use glassraft_lessons::questions::WhatIf;
 use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
 use glassraft_lessons::task::built_in_tasks;
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 use serde_json::Value;
 
 use crate::process::{output, text};

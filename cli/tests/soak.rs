@@ -19,7 +19,7 @@ fn random_runs_keep_all_promises() {
     assert!(number("events") >= 8_000);
     assert!(number("judged operations") > 8);
     assert!(number("recoveries") >= 8);
-    assert_eq!(number("broken promises"), 0);
+    assert_eq!(number("violations"), 0);
 }
 
 /// In both runs, the cluster is quiet at some moment between the last necessary action and the violation.

@@ -1,9 +1,8 @@
-//! The vocabulary that all layers share: nodes, roles, clocks and the numbers of requests.
-//!
-//! [`glassraft_base`] explains the design.
+//! The vocabulary that all layers share: nodes, roles, options and time.
 
+pub use glassraft_base::stdio::Files;
 pub use glassraft_base::{
-    Behaviour, BrokenRule, BrokenRules, Clock, Configuration, Contents, Fact, HaltReason,
-    LocalTime, MAX_NODES, MAX_PROGRAM_NODES, Micros, NodeContents, NodeId, NodeOptions, ReadMode,
-    RequestId, Role, TimerKind, Wording, cut, shorten,
+    Behaviour, BrokenRule, BrokenRules, Change, Configuration, Contents, Fact, HaltReason,
+    KeyStore, Micros, NodeContents, NodeId, NodeOptions, ReadMode, RequestId, Role, TimerKind,
+    Wording,
 };

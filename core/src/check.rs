@@ -1,10 +1,7 @@
-//! Observers that judge a run by its events.
-//!
-//! [`glassraft_run::check`] explains the design.
+//! The observer that judges a run by its events, and its verdicts.
 
 pub use glassraft_run::check::{
-    Client, ClientChecker, ClientHistory, ClientOperation, Completion, Effect, EventTime,
-    Explanation, Heard, KeySpan, Linearizability, LinearizabilityChecker, LostWrite,
-    MAX_HISTORY_BYTES, MissedEvents, Moment, Operation, OperationOutcome, Outcome, Pair,
-    RunObserver, Step, What, explain, smallest_conflict, spread, to_explain, without_events,
+    Access, Chronicle, ClientChecker, ClientHistory, ClientOperation, Completion, EventTime, Item,
+    Linearizability, MissedEvents, OperationOutcome, OutsideFaults, RunObserver,
 };
+pub use glassraft_world::promises::{Promise, Verdict};

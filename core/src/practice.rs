@@ -1,9 +1,6 @@
-//! Questions on Raft that are generated from a seed, and sheets of them.
-//!
-//! [`glassraft_practice`] explains the design.
+//! Questions on Raft that are generated from a seed, and the judging of their answers.
 
 pub use glassraft_practice::{
-    Answer, Feedback, Field, Input, Kind, LessonForm, MAX_LOG, MAX_QUESTIONS, MAX_VARIANTS,
-    Message, Mistake, Part, Poll, PracticeError, Question, QuestionId, Reason, Record, Sheet,
-    ShownNode, Topic, Value, Variant,
+    Answer, Feedback, Field, Input, Kind, LessonForm, Message, Mistake, Part, Poll, PracticeError,
+    Question, QuestionId, Reason, ShownNode, Topic, Value,
 };

@@ -1,9 +1,7 @@
 //! A run of a cluster, its events, and the frames that are computed from them.
 //!
-//! [`glassraft_run`] explains the design.
-//!
 //! ```
-//! use glassraft_core::trace::{Run, text};
+//! use glassraft_core::trace::Run;
 //! use glassraft_core::world::{Action, EventId, Setup};
 //!
 //! # fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -23,7 +21,7 @@
 //! // The past can be shown, as a state or as events.
 //! assert!(run.frame_after(before)?.leader().is_some_and(|node| node.node == leader));
 //! for (id, event) in run.trace().since(EventId(before)).take(3) {
-//!     println!("{}", text::line(id, event));
+//!     println!("{id:?}: {:?}", event.kind);
 //! }
 //!
 //! // The recording is enough to repeat the run.
@@ -35,17 +33,11 @@
 //! ```
 
 pub use glassraft_run::{
-    Branch, BranchError, BranchId, BranchUpdate, Branches, Catalogs, Causes, ChainEnd, Checkpoint,
-    ClusterReport, ComparisonProgress, DeletedBranch, DivergedRun, Divergence, ElectionTimer,
-    EventClass, EventField, EventFilter, FilteredEvents, FollowError, Follower, Frame,
-    InFlightMessage, InFlightMessages, KeyHistory, KeyVersion, Keyspace, LOSS_SHOWN_US, LeaseTimer,
-    LeaseTimers, LinkOverride, LinkOverrides, LostMessage, MAX_BRANCHES, MAX_KEY_VERSIONS,
-    MAX_NAME_CHARS, MAX_RAFT_LOOK_BACK, Machine, MarkKind, MarkedAction, MemberCatalog,
-    MemberMetrics, MemberReport, News, NodeComparison, NodeFrame, NodeState, OpenRequest,
-    ProgramFrame, ProgramFrames, ProgramUpdate, RaftStep, RaftStepTracker, RaftTrigger,
-    RecordedAction, Recording, Replay, ReplayError, ReplayProgress, ReplayTarget, Run,
-    RunComparison, RunPosition, SEARCH_LIMIT_US, SavedBranch, SavedBranches, Search,
-    SearchProgress, SeekError, SharedKeyspace, SharedLog, StepBy, StepKind, StreamFrame,
-    StreamFrames, StreamUse, Timeline, TimelineCut, TimelineMark, TimelineSpan, Trace, TraceHash,
-    TraceLimits, Votes, compare_nodes, event_fields, read_report, report_text, text,
+    Asked, Causes, ChainEnd, ElectionTimer, Exchange, Frame, InFlightMessage, InFlightMessages,
+    KeyHistory, KeyVersion, Keyspace, LeaseTimer, LeaseTimers, LinkOverride, LinkOverrides,
+    LostMessage, Machine, MarkKind, MarkedAction, Memos, News, NodeFrame, NodeState, OpenRequest,
+    ProgramFrame, ProgramFrames, ProgramUpdate, RaftStep, RaftTrigger, Receipt, RecordedAction,
+    Recording, ReplayError, Run, SeekError, SharedKeyspace, SharedLog, StepBy, StepKind,
+    StreamFrame, StreamFrames, StreamUse, Timeline, TimelineCut, TimelineMark, TimelineSpan, Told,
+    Trace, TraceLimits, Votes,
 };

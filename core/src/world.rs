@@ -1,17 +1,12 @@
 //! The setup of a cluster, the actions that can be taken on it, and the events that follow.
-//!
-//! [`glassraft_world`] explains the design.
 
+pub use glassraft_world::raft_log::{Entries, LogEntry, Subject};
 pub use glassraft_world::{
-    Action, ActionError, ClockChange, ConsistencyModel, DiskChange, DiskSetup, DurableState,
-    DurationRange, Event, EventId, EventKind, Exercise, Latency, LatencyShape, LeaseDeadline,
-    LinkChange, LossReason, MAX_GROUPS_PER_PARTITION, MAX_NODES, MAX_WORDS, MaelstromOptions,
-    Measurements, MessageFault, MessageKind, NetworkSetup, NodeEvent, Outcome, Output, Packet,
-    PeerProgress, ProgramAction, ProgramEvent, ProgressState, RaftMessage, RestoredState, Service,
-    ServiceMessage, Setup, SetupError, Slot, Staleness, StreamEvent, SystemId, SystemInfo,
-    SystemKind, Topology, Workload, share_group,
+    Action, ActionError, CallKind, ClientMove, ClockChange, ConsistencyModel, Dial, DiskChange,
+    DiskSetup, DurableState, DurationRange, Event, EventId, EventKind, Exercise, Latency,
+    LatencyShape, LeaseDeadline, LinkChange, LossReason, MaelstromOptions, Measurements,
+    MessageFault, MessageKind, Milestone, MoveReason, NetworkSetup, NewCluster, NodeEvent, Note,
+    Outcome, Output, OutsideFault, Packet, PeerProgress, ProgramAction, ProgramEvent,
+    ProgressState, RaftMessage, RestoredState, Ruling, Service, ServiceMessage, Setup, SetupError,
+    Simulation, Slot, Staleness, StreamEvent, SystemKind, TimeoutRange, Topology, Workload,
 };
-
-/// Another name for [`ProgramAction`], which older programs use.
-#[deprecated(note = "use `world::ProgramAction`")]
-pub type ProgramInput = ProgramAction;

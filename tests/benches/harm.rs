@@ -12,12 +12,13 @@ use std::time::Instant;
 use glassraft_base::{NodeId, Role};
 use glassraft_lessons::harm::{Harm, Script};
 use glassraft_logs::Table;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::Frame;
 use glassraft_run::soak::{SoakOptions, soak_with_changes};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
 use glassraft_world::SystemKind;
+use glassraft_world::orders::RuleChange;
 
 /// The number of steps that are played for each change, shared among the sizes of clusters.
 const STEPS: usize = 2_000;

@@ -88,7 +88,7 @@ fn random_move<'a>(
     let frame = run.frame();
     let node = dice.choose(&frame.nodes.iter().collect::<Vec<_>>());
     let id = node.node;
-    let (put, get) = match run.setup().system_kind() {
+    let (put, get) = match run.setup().system {
         SystemKind::Redis => ("SET shelf:4", "GET shelf:4"),
         SystemKind::ZooKeeper => ("set /shelf-4", "get /shelf-4"),
         SystemKind::Consul => ("consul kv put shelf/4", "consul kv get shelf/4"),

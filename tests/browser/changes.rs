@@ -1,8 +1,8 @@
 //! Changing a rule: its verdict and its storyboard, and the lesson, the task, the vote and the cluster that follow.
 
 use anyhow::{Result, ensure};
-use glassraft_raft::RuleChange;
 use glassraft_sample::sample;
+use glassraft_world::orders::RuleChange;
 
 use crate::keyboard::press;
 use crate::learn::wait_until_in_sight;

@@ -313,7 +313,7 @@ fn a_replica_that_was_never_connected_catches_up_after_the_failover() {
 
 /// Each write has a key of its own, so the data of the nodes tells its fate.
 pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let nodes = &view.frame.nodes;
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
     let value = format!("v{}", view.frame.events);

@@ -3,9 +3,9 @@
 use glassraft_lessons::harm::Harm;
 use glassraft_lessons::scene::{Scene, ScenePlayer};
 use glassraft_lessons::task::Task;
-use glassraft_raft::RuleChange;
 use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 use crate::model::{Item, Mistake, parsed};

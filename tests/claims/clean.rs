@@ -50,7 +50,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
         let scene = store.view().throttled.lesson.clone().expect("it is open");
         // A node says its role and its term, but a server of Redis has no term.
         let details =
-            1 + usize::from(store.view().setup.system_kind() != glassraft_world::SystemKind::Redis);
+            1 + usize::from(store.view().setup.system != glassraft_world::SystemKind::Redis);
         for pause in 0..scene.pauses.len() {
             let hides_roles = scene
                 .focus

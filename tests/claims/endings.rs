@@ -64,7 +64,7 @@ pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
         .iter()
         .filter(|flight| flight.arrives_at.is_none());
     let releases = Vec::from_iter(held.map(|flight| format!("message {} release", flight.sent.0)));
-    let write = if run.setup().system_kind() == SystemKind::Etcd {
+    let write = if run.setup().system == SystemKind::Etcd {
         "etcdctl put last 1"
     } else {
         "kv put last 1"

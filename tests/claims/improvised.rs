@@ -37,14 +37,14 @@ const STOPS_PER_PICTURE: u32 = 45;
 pub(super) fn improvise(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     let nodes = &view.frame.nodes;
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
-    let key = [first_key(view.setup.system_kind()), "x"][random.gen_range(0..2)];
+    let key = [first_key(view.setup.system), "x"][random.gen_range(0..2)];
     let value = view.frame.events;
     let down = nodes
         .iter()
         .find(|each| each.role().is_none())
         .map(|each| each.node);
     let either = |etcd: String, paper: String| {
-        if view.setup.system_kind() == SystemKind::Etcd {
+        if view.setup.system == SystemKind::Etcd {
             etcd
         } else {
             paper

@@ -183,7 +183,7 @@ impl<'a> Watcher<'a> {
 
     fn act(&mut self, random: &mut Pcg64) {
         let before = self.store.view();
-        let (node, line) = if before.setup.system_kind().is_alternative() {
+        let (node, line) = if before.setup.system.is_alternative() {
             alternatives::action(&before, random)
         } else {
             endings::action(&before, random)
@@ -199,7 +199,7 @@ impl<'a> Watcher<'a> {
 
     fn check_frame(&mut self) {
         let view = self.store.view();
-        let system = view.setup.system_kind();
+        let system = view.setup.system;
         if self.shown.as_ref().map(|shown| &shown.phase) != view.phase() {
             self.turn_to(view.phase());
         }

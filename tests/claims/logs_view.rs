@@ -102,7 +102,7 @@ fn every_cell_mark_and_number_is_true_in_random_runs() {
     });
     let from_tables = super::seeds(4).map(|seed| (seed, super::tables::run(seed)));
     for (seed, run) in soaked.chain(from_tables) {
-        let system = run.setup().system_kind();
+        let system = run.setup().system;
         let moments = moments(&run);
         let store = Store::still(run);
         for (events, screen) in moments.into_iter().zip(&mut screens) {

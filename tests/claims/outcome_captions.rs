@@ -1,7 +1,7 @@
 //! The caption of an outcome keeps the two facts that matter most, and captions remember the fault that was just arranged.
 
 use glassraft_run::Run;
-use glassraft_share::{RunStart, link};
+use glassraft_share::{Start, link};
 use glassraft_world::SystemKind;
 
 use crate::session::Store;
@@ -105,8 +105,8 @@ fn a_new_leader_is_not_called_out_of_touch_before_its_followers_have_heard_from_
 fn the_caption_of_failed_elections_gives_their_main_cause() {
     let fragment =
         "#run=1.HRpcyuJhZ2RkYWVjrGA0ZDQCSGcdAxg4eksBSZ9vjECyjwUwViZGRmYmZiDNxMgEpBlAwsyMDDBxAA";
-    let start = RunStart::of_system(SystemKind::Etcd);
-    let recording = link::decode_with(fragment, start).expect("the link is valid");
+    let start = Start::of_system(SystemKind::Etcd);
+    let recording = link::decode(fragment, start).expect("the link is valid");
     let mut run = Run::replay(&recording).expect("it was recorded");
     run.advance(12_500_000);
     let store = Store::still(run);

@@ -3,7 +3,7 @@
 use glassraft_base::NodeId;
 use glassraft_explanation::story::{Line, Rank, Stage, StoryEvent};
 use glassraft_run::{Run, systems};
-use glassraft_share::{RunStart, link};
+use glassraft_share::{Start, link};
 use glassraft_world::{Setup, SystemKind};
 use rand::SeedableRng;
 use rand_pcg::Pcg64;
@@ -344,7 +344,7 @@ fn many_elections() -> Store {
     let link =
         "run=1.HRpcyuJhZ2RkYWVjrGA0ZDQCSGcdAxg4eksBSZ9vjECyjwUwViZGRmYmZiDNxMgEpBlAwsyMDDBxAA";
     let store = Store::still(
-        Run::replay(&link::decode_with(link, RunStart::default()).expect("it is released"))
+        Run::replay(&link::decode(link, Start::default()).expect("it is released"))
             .expect("it has happened"),
     );
     store.show_still(u64::MAX);

@@ -9,7 +9,6 @@ use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_explanation::story::Content;
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
-use glassraft_raft::Order;
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_world::{Action, EventId, SystemKind, Workload};
@@ -135,7 +134,7 @@ pub(super) fn check_run(
     let of_each_kind = store.sentences().into_iter().filter_map(|(id, sentence)| {
         // All orders to the paper's Raft have the same kind of action.
         let order = match &sentence {
-            Sentence::Acted { action } => Order::of(action),
+            Sentence::Acted { action } => action.order().cloned(),
             _ => None,
         };
         let kind = (discriminant(&sentence), order.as_ref().map(discriminant));
@@ -171,7 +170,7 @@ pub(super) fn check_shown(
     moment: &str,
     findings: &mut Findings,
 ) {
-    for voice in voices(store.view().setup.system_kind()) {
+    for voice in voices(store.view().setup.system) {
         store.show_in(*voice);
         let at = format!("{moment}, {}", voice.name());
         with_marks(|| check_caption(store, &at, findings));
@@ -261,7 +260,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             Sentence::Routine(_) | Sentence::MessageSent { .. }
         )
     }) {
-        let narrated = words::sentence(view.voice, view.setup.system_kind(), &shown.sentence);
+        let narrated = words::sentence(view.voice, view.setup.system, &shown.sentence);
         check_text(store, &narrated.text(), shown.events, at, findings);
     }
 }
@@ -279,7 +278,7 @@ fn check_outcome(store: &Store, outcome: &Outcome, text: &str, at: &str, finding
     for finding in &outcome.findings {
         let part = words::outcome::finding(
             view.voice,
-            view.setup.system_kind(),
+            view.setup.system,
             finding,
             writes_need_keys(&view.frame),
         )
@@ -287,7 +286,7 @@ fn check_outcome(store: &Store, outcome: &Outcome, text: &str, at: &str, finding
         let events = event_of(finding).map_or(outcome.events, |event| event.0 + 1);
         check_text(store, &part, events, at, findings);
         let remark = words::outcome::remark(view.voice, finding);
-        let detail = words::outcome::detail(view.voice, view.setup.system_kind(), finding);
+        let detail = words::outcome::detail(view.voice, view.setup.system, finding);
         for addition in remark.into_iter().chain(detail) {
             check_text(store, &addition.text(), events, at, findings);
         }

@@ -2,8 +2,8 @@
 
 use glassraft_lessons::lecture::{Content, Lecture, built_in_lectures};
 use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource, built_in_scenes};
-use glassraft_raft::RuleChange;
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
 use scraper::Html;

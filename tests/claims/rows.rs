@@ -125,6 +125,7 @@ fn a_disputed_entry_and_its_key_stay_in_sight_after_many_other_writes() {
             "{screen:?}"
         );
         let keys = shown(&store, screen, ".key-name title").concat();
+        // Eleven keys exist. No screen has rows for all of them, and the tallest has seven.
         assert!(
             (3..=7).contains(&keys.len()) && keys.contains('y') && keys.contains('h'),
             "{keys} on {screen:?}"

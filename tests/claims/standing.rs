@@ -25,7 +25,7 @@ const ACTIONS_PER_RUN: usize = 14;
 /// The text of the panel, with a line for the cluster and one for each request.
 fn report(store: &Store) -> String {
     let view = store.view();
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let state = view.throttled.standing.as_ref().expect("it is shown");
     let mut lines = vec![standing::cluster(system, view.frame.nodes.len(), state).text()];
     for row in &state.requests {
@@ -347,7 +347,7 @@ fn check_random_runs(system: SystemKind) {
 
 /// The written values that the cluster has after all its faults have ended; `None` if that leaves no leader.
 fn kept_after_repair(store: &Store, mut values: Vec<Vec<u8>>) -> Option<Vec<Vec<u8>>> {
-    if !store.view().setup.system_kind().is_alternative() {
+    if !store.view().setup.system.is_alternative() {
         return store.query(|session| endings::after_repair(session.run()));
     }
     let later = store.query(|session| alternatives::repaired(session.run()));

@@ -3,8 +3,9 @@
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::Console;
 use glassraft_logs::Table;
-use glassraft_raft::{Order, Request, RuleChange, Setting};
+use glassraft_raft::load_order;
 use glassraft_run::{Frame, Run};
+use glassraft_world::orders::{Order, Request, RuleChange, Setting};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
@@ -24,7 +25,7 @@ pub(super) fn start(table: &Table, settings: &[Setting], seed: u64) -> Run {
     let mut setup = Setup::of_system(SystemKind::Raft);
     setup.nodes = table.nodes().last().expect("a table has rows").number();
     let mut run = Run::new(setup, seed).expect("the setup is valid");
-    let load = Order::load(table).expect("Raft can reach the table");
+    let load = load_order(table).expect("Raft can reach the table");
     for order in settings.iter().copied().map(Order::Set).chain([load]) {
         run.act(order.action()).expect("nothing has happened yet");
     }

@@ -1,8 +1,8 @@
 //! Runs of the paper's Raft with membership changes, snapshots and read-only queries.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_raft::{Order, Request, Setting};
 use glassraft_run::{Frame, Run};
+use glassraft_world::orders::{Order, Request, Setting};
 use glassraft_world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
@@ -113,7 +113,11 @@ fn action(frame: &Frame, random: &mut Pcg32) -> Option<Action> {
         14 => Action::Campaign { node },
         // A snapshot from an earlier term is refused, whatever it holds.
         _ => {
-            let request = Request::install_snapshot(frame.node(node)?.term.checked_sub(1)?, 1, 1);
+            let request = Request::InstallSnapshot {
+                term: frame.node(node)?.term.checked_sub(1)?,
+                last_included_index: 1,
+                last_included_term: 1,
+            };
             Order::Hand {
                 from: leader?.node,
                 request,

@@ -11,6 +11,7 @@ use glassraft_base::etcd_api::Error;
 use glassraft_experiments::{Experiment, Sample, csv_rows};
 use glassraft_lessons::task::{Task, built_in_tasks};
 use glassraft_practice::{Kind, Message, Part, Question, Sheet};
+use glassraft_run::text::stored_words;
 use glassraft_run::{Run, TraceHash};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::random_clients::RandomClients;
@@ -183,7 +184,7 @@ fn runs_of_the_papers_raft_have_the_recorded_hashes() {
             let words = std::iter::once("raftctl").chain(order.split(' '));
             let node = n(node);
             let words = words.map(str::to_owned).collect();
-            run.act(Action::StartProgram { node, words }).expect(order);
+            run.act(stored_words::read(node, words)).expect(order);
         }
         let mut dice = Dice::new(seed);
         while run.trace().len() < EVENTS {

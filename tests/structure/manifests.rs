@@ -21,8 +21,8 @@ const LAYERS: &[&[&str]] = &[
 /// The folders whose crates use these directly, so that the facade need not export what only they want.
 const INSIDERS: [&str; 4] = ["common/", "web/", "cli/", "tests/"];
 
-/// The tests that use the facade, because they are written as other people's programs would be.
-const TESTS_OF_THE_FACADE: [&str; 2] = ["tests/api/", "tests/native/systems/ids.rs"];
+/// The test that uses the facade, because it builds other people's programs.
+const TEST_OF_THE_FACADE: &str = "tests/library/";
 
 /// Complaints about manifests that name a crate of the core which is not below them.
 pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
@@ -79,7 +79,7 @@ pub(crate) fn dependencies_on_the_app(sources: &Sources) -> Vec<String> {
 pub(crate) fn uses_of_the_facade(sources: &Sources) -> Vec<String> {
     let own = sources.rust().filter(|(file, _)| {
         let starts = |folder: &&str| file.starts_with(folder);
-        INSIDERS.iter().any(starts) && !TESTS_OF_THE_FACADE.iter().any(starts)
+        INSIDERS.iter().any(starts) && !starts(&TEST_OF_THE_FACADE)
     });
     own.filter(|(_, text)| text.contains(concat!("glassraft_", "core")))
         .map(|(file, _)| format!("{file} must import the crates behind glassraft-core"))

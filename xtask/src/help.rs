@@ -21,7 +21,7 @@ Builds, tests and measures Glassraft. The commands are:
                          glassraft.html.
   test [STEP… | --all | --rest] [--full] [--seed N] [-- NAME…]
                          Run the given steps, or else those that need nothing but Rust:
-                         fmt clippy native api
+                         fmt clippy native
                          --all   Run the remaining steps as well:
                                  eslint stylelint go interop conformance clients
                                  clippy-wasm doc library build book wasm browser soak
@@ -33,9 +33,6 @@ Builds, tests and measures Glassraft. The commands are:
                          --after-cargo-test
                                  Leave out the tests that a plain `cargo test` runs.
                          With NAME, run only the tests whose names contain it.
-  api [--record]         Compare the Rust API of glassraft-core with the released one.
-                         --record adds new items to tests/api/released.txt, after which
-                         they must not be removed.
   screenshots [--out DIR] [--only TEXT] [--hash '#…'] [--script FILE] [--url URL]
                          Take screenshots of the app in six views once it has a leader.
                          --out     Save them in DIR instead of target/screenshots.

@@ -2,7 +2,6 @@
 //!
 //! `cargo xtask help` lists them; each chore has its module here.
 
-mod api;
 mod bench;
 mod book;
 mod build;
@@ -68,7 +67,6 @@ fn dispatch(mut args: Parser) -> Result<()> {
         "package" => package::chore(args),
         "serve" => serve::chore(args),
         "test" => test::chore(args),
-        "api" => api::chore(args),
         "screenshots" => screenshots::chore(args),
         "readme" => readme::chore(args),
         "bench" => bench::chore(args),

@@ -22,7 +22,7 @@ pub(crate) fn explain(error: &Error, command: &Command) -> String {
         }
         ErrorKind::InvalidSubcommand => {
             let subcommands = command.get_subcommands();
-            let names = subcommands.flat_map(Command::get_name_and_visible_aliases);
+            let names = subcommands.map(Command::get_name);
             return match nearest(word, names) {
                 Some(known) => format!("there is no subcommand `{word}'; did you mean `{known}'?"),
                 None => format!("there is no subcommand `{word}'; `glassraft --help' lists them"),

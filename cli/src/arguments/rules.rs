@@ -1,17 +1,15 @@
 //! The option `--break`, which names rules of etcd or of the paper's Raft.
 
-use std::io::{self, IsTerminal as _};
-
 use anyhow::{Context as _, bail, ensure};
 use clap::{Arg, ArgMatches};
 use glassraft_base::{BrokenRule, BrokenRules};
 use glassraft_lessons::harm::{Harm, Searched, conditions};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_world::SystemKind;
+use glassraft_world::orders::RuleChange;
 
 use super::declare::{option, repeatable};
 use super::values::{suggesting, values};
-use crate::output::wrapped;
 
 /// The value of `--break` that lists the names of the rules.
 const LIST: &str = "list";
@@ -91,8 +89,7 @@ impl ToBreak {
                 RuleChange::from_name(name).is_some_and(|change| !change.reports().is_empty())
             });
         }
-        // Scripts may rely on the order of the whole list.
-        if system == SystemKind::Raft && (only_real || io::stdout().is_terminal()) {
+        if system == SystemKind::Raft {
             all.sort_by_key(|name| {
                 RuleChange::INSTRUCTIVE
                     .iter()
@@ -104,7 +101,7 @@ impl ToBreak {
         let line = |name: &&str| match RuleChange::from_name(name) {
             Some(change) if only_real => format!("{name:width$}  {}\n", reports(change)),
             Some(change) if system == SystemKind::Raft => {
-                format!("{name:width$}  {}", verdict(change, width + 4))
+                format!("{name:width$}  {}", verdict(change))
             }
             _ => format!("{name}\n"),
         };
@@ -138,9 +135,8 @@ impl ToBreak {
     }
 }
 
-/// The verdict on a change, and what qualifies it. A terminal gets that in further lines with this indent, whereas a
-/// script gets a third column, so that each line still begins with a name.
-fn verdict(change: RuleChange, indent: usize) -> String {
+/// The verdict on a change, and what qualifies it. It is one line, so that each line of the list begins with a name.
+fn verdict(change: RuleChange) -> String {
     let safety =
         Searched::of(change).map(|searched| searched.sentences(|number| number.to_string()));
     let sentences = [conditions(change), safety.unwrap_or_default()].concat();
@@ -148,20 +144,13 @@ fn verdict(change: RuleChange, indent: usize) -> String {
     let harm = Harm::of(change);
     if details.is_empty() {
         format!("{harm}\n")
-    } else if io::stdout().is_terminal() {
-        format!("{harm}\n{}", wrapped(&" ".repeat(indent), &details))
     } else {
         format!("{harm}  {details}\n")
     }
 }
 
-/// The verdict on a change, and its reports. A terminal gets a line for each, and a script a column.
+/// The verdict on a change, and its reports.
 fn reports(change: RuleChange) -> String {
-    let separator = if io::stdout().is_terminal() {
-        "\n    "
-    } else {
-        "  "
-    };
     let mut parts = vec![Harm::of(change).to_string()];
     parts.extend(
         change
@@ -169,7 +158,7 @@ fn reports(change: RuleChange) -> String {
             .iter()
             .map(|report| format!("{}: {}", report.project, report.url)),
     );
-    parts.join(separator)
+    parts.join("  ")
 }
 
 fn checked_names(system: SystemKind) -> anyhow::Result<Vec<&'static str>> {

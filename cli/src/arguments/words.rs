@@ -16,7 +16,7 @@ const GLOBAL_SWITCH: &str = "--strict";
 
 /// The words of a command line that clap gets to see, without the name of the program.
 ///
-/// A command line ends with its first request to print something, so `glassraft scene --list --oops` lists the
+/// A command line ends with its first request to print something, so `glassraft lesson --list --oops` lists the
 /// lessons, and `glassraft help oops` prints the general help. clap would refuse both. Only the format of a list
 /// may follow.
 pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Vec<OsString> {

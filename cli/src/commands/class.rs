@@ -25,7 +25,7 @@ the class.";
 
 const NOTES: &str = "\
 Anyone on the network can open the voting page, but they cannot control the lesson. The app that you show on the \
-projector is reachable only from this machine, on the port that --app-port (or its alias --page-port) sets.";
+projector is reachable only from this machine, on the port that --app-port sets.";
 
 pub(crate) fn command() -> Command {
     let summary = "Present a lesson or lecture while the class votes by phone";
@@ -50,7 +50,7 @@ pub(crate) fn command() -> Command {
                     "Listen for phones on this port. The default is {PHONES_PORT}, or any free port if that one is \
                      taken."
                 )),
-            app::port_option("app-port").visible_alias("page-port"),
+            app::port_option("app-port"),
             app::no_open(),
         ])
         .args(list_option::options("the built-in lessons and lectures"))

@@ -7,9 +7,10 @@ use std::process::ExitCode;
 use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
 use glassraft_console::BlockingConsole;
-use glassraft_raft::{Order, Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
 use glassraft_share::TableStart;
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Setup, SystemKind};
 
 use crate::arguments::{self, ToBreak, is_strict, option, path_operand, subcommand, switch, value};

@@ -1,4 +1,4 @@
-//! `glassraft lesson`, or `glassraft scene`: plays lessons and checks their assertions.
+//! `glassraft lesson`: plays lessons and checks their assertions.
 
 use std::process::ExitCode;
 use std::sync::atomic::Ordering;
@@ -29,9 +29,7 @@ glassraft lesson [OPTIONS] FILE…
 const DESCRIPTION: &str = "\
 Plays lessons without a browser and checks their assertions against the run. For each step, it prints the verdict, \
 the time at which the step ends, and the heading. A lesson is a Markdown file in the format that \
-`glassraft manual scenes' describes. Given a lecture, it checks the file and prints its timetable.
-
-`glassraft scene' is an alias for this subcommand.";
+`glassraft manual scenes' describes. Given a lecture, it checks the file and prints its timetable.";
 
 const PROGRAM_HELP: &str = "\
 Play an exercise in real time, with your own program running on every node. See `glassraft manual your-own-nodes'.";
@@ -46,7 +44,6 @@ pub(crate) fn command() -> Command {
         "Play lessons and check their assertions",
         DESCRIPTION,
     )
-    .visible_alias("scene")
     .override_usage(USAGE)
     .args([
         repeatable(Arg::new("files").value_name("FILE"))

@@ -110,13 +110,11 @@ pub(crate) fn man(program: Command, matches: &ArgMatches) -> anyhow::Result<Exit
     output::print(&String::from_utf8(page)?)
 }
 
-/// Writes the man pages of `program`, with a copy of a subcommand's page for each of its aliases.
+/// Writes the man pages of `program`.
 fn write_pages(program: &Command, folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     let page = |name: &str| folder.join(format!("{}-{name}.1", program.get_name()));
-    let names = program
-        .get_subcommands()
-        .flat_map(Command::get_name_and_visible_aliases);
+    let names = program.get_subcommands().map(Command::get_name);
     let general = folder.join(format!("{}.1", program.get_name()));
     if names.map(page).chain([general]).any(|path| path.is_file()) {
         eprintln!(
@@ -124,11 +122,5 @@ fn write_pages(program: &Command, folder: &Path) -> io::Result<()> {
             folder.display()
         );
     }
-    clap_mangen::generate_to(program.clone(), folder)?;
-    for command in program.get_subcommands() {
-        for alias in command.get_visible_aliases() {
-            fs::copy(page(command.get_name()), page(alias))?;
-        }
-    }
-    Ok(())
+    clap_mangen::generate_to(program.clone(), folder)
 }

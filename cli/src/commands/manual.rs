@@ -112,11 +112,8 @@ fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
     Ok((format!("{whole}#{anchor}"), part))
 }
 
-/// The page and the section for the alias of `lesson`, or for the name of a page that has moved.
+/// The page and the section for the name of a page that has moved.
 fn other_name(name: &str) -> Option<(&'static str, &'static str)> {
-    if name == "scene" {
-        return Some(("scenes", ""));
-    }
     let moved = moved_pages().find(|it| page_name(it.old.file) == name)?;
     Some((page_name(moved.new.file), moved.new.anchor))
 }

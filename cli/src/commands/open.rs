@@ -16,9 +16,9 @@ use glassraft_diagnosis::is_trace;
 use glassraft_lessons::lecture::{LectureSource, is_lecture};
 use glassraft_lessons::scene::SceneSource;
 use glassraft_lessons::task::TaskSource;
-use glassraft_raft::RuleChange;
 use glassraft_run::Recording;
 use glassraft_share::link;
+use glassraft_world::orders::RuleChange;
 
 use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::backup::Content;
@@ -148,7 +148,7 @@ fn read(source: &OsStr, keys_only: bool) -> anyhow::Result<Delivery> {
             Content::Other(file) => {
                 let name = file.name.clone();
                 let text =
-                    decode_text(file.bytes(input::MAX_RUN_BYTES as u64)?).with_context(|| {
+                    decode_text(&file.bytes(input::MAX_RUN_BYTES as u64)?).with_context(|| {
                         format!("{name} is neither an intact etcd snapshot nor a text")
                     })?;
                 (name, text)

@@ -108,11 +108,6 @@ pub(crate) fn general(program: Command, subcommands: &[Command], length: Length)
                 command.get_name(),
                 command.get_about().unwrap_or_default()
             );
-            groups.extend(
-                command
-                    .get_visible_aliases()
-                    .map(|alias| format!(" [alias: {alias}]")),
-            );
             groups.push('\n');
         }
         groups.push('\n');

@@ -170,7 +170,7 @@ impl Programs {
                 .is_none_or(|(known, _)| *known != promise)
         {
             let end = run.trace().get(at).map_or(run.now(), |event| event.at);
-            let title = format!("{} is broken", promise.name());
+            let title = format!("{} is violated", promise.name());
             self.broken = Some((promise, self.faults.clone().plan(title, end)));
         }
         let Some((promise, _, evidence)) = told else {

@@ -53,7 +53,7 @@ pub(crate) struct RunReport {
 /// A broken promise, or the end of a program.
 #[derive(Debug)]
 pub(crate) struct Broken {
-    /// What went wrong, such as `Linearizability is broken`.
+    /// What went wrong, such as `Linearizability is violated`.
     pub(crate) what: String,
     evidence: Vec<String>,
     /// The time since the start of the run.
@@ -324,7 +324,7 @@ impl Broken {
             && let Verdict::Violated { evidence, .. } = observer.verdict(promise)
         {
             return Self {
-                what: format!("{} is broken", promise.name()),
+                what: format!("{} is violated", promise.name()),
                 evidence: [evidence.clone()]
                     .into_iter()
                     .chain(player.symptoms.flood(run.now()))

@@ -17,7 +17,7 @@ fn program(arguments: &str) -> String {
 
 /// Plays lessons with a program. Returns the exit status, and what was printed.
 fn play(command: &str, scenes: &[&str]) -> (Option<i32>, String) {
-    let arguments = [&["scene", "--program", command], scenes].concat();
+    let arguments = [&["lesson", "--program", command], scenes].concat();
     let output = output(&arguments, b"");
     let printed = text(&output.stdout) + &text(&output.stderr);
     (output.status.code(), printed)
@@ -85,7 +85,7 @@ fn a_program_and_a_scene_have_to_fit() {
     let (status, printed) = play(&program("gossip.py"), &["an-election"]);
     assert_eq!(status, Some(2), "{printed}");
     assert!(printed.contains("system: your program"), "{printed}");
-    let output = output(&["scene", "exercise-1"], b"");
+    let output = output(&["lesson", "exercise-1"], b"");
     let error = text(&output.stderr);
     assert!(
         error.contains("glassraft lesson --program COMMAND"),
@@ -194,7 +194,7 @@ fn broken_promises_are_counted() {
     let (printed, test) = search(&program("gossip.py repeats-identifiers"), &options);
     let seeds = printed.lines().filter(|line| line.starts_with("seed "));
     assert_eq!(seeds.count(), 4, "{printed}");
-    let counted = "4 of 4 runs failed\n  Unique Identifiers is broken: 4\n";
+    let counted = "4 of 4 runs failed\n  Unique Identifiers is violated: 4\n";
     assert!(printed.contains(counted), "{printed}");
     assert!(test.contains("workload unique-ids"), "{test}");
 }

@@ -96,7 +96,7 @@ fn what_ifs(language: &Language) -> Result<Vec<Entry>> {
 
 /// Extracts the texts from the core's declarations, each of which has three strings: name, label and description.
 fn changes(language: &Language) -> Result<Vec<Entry>> {
-    let source = sources::read("core/systems/raft/src/changes/list.rs")?;
+    let source = sources::read("core/world/src/orders/rule_changes.rs")?;
     let translated = |english: &str| match language.tag.as_str() {
         ENGLISH => Some(english.to_owned()),
         _ => language.po_files.get("core")?.get(english).cloned(),

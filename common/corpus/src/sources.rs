@@ -15,7 +15,7 @@ pub fn inputs() -> [PathBuf; 4] {
         "docs",
         "web/texts",
         "common/corpus/questions.txt",
-        "core/systems/raft/src/changes",
+        "core/world/src/orders/rule_changes.rs",
     ]
     .map(|folder| root().join(folder))
 }

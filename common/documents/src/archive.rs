@@ -6,8 +6,6 @@ use encoding_rs::Encoding;
 use zip::ZipArchive;
 use zip::result::ZipError;
 
-use crate::encoding::NameEncoding;
-
 /// The largest archive, both packed and unpacked: 256 MiB.
 pub const MAX_ARCHIVE_BYTES: usize = 256 << 20;
 
@@ -31,6 +29,8 @@ pub struct Budget {
 pub struct Entry {
     /// A relative path without `..`, separated by `/`. That of a folder ends with `/`.
     pub path: String,
+    /// Whether the name is not UTF-8, and no other encoding was chosen for it.
+    pub has_guessed_name: bool,
     /// The bytes, or why they cannot be unpacked.
     pub content: Result<Vec<u8>, String>,
 }
@@ -50,7 +50,8 @@ pub fn is_clutter(name: &str) -> bool {
         .contains(&name)
 }
 
-/// Unpacks an archive. The encoding applies to names that are not UTF-8, and is guessed if it is missing.
+/// Unpacks an archive. The encoding applies to names that are not UTF-8, and is IBM437 if it is missing, as the
+/// format specifies.
 ///
 /// # Errors
 /// The archive is damaged, or its directory shows that it exceeds a limit. Nothing has been unpacked then.
@@ -71,7 +72,12 @@ pub fn unpack(
     for index in 0..archive.len() {
         let file = archive.by_index_raw(index).map_err(damaged)?;
         size = size.saturating_add(usize::try_from(file.size()).unwrap_or(usize::MAX));
-        names.push(file.name_raw().to_vec());
+        let is_legacy = str::from_utf8(file.name_raw()).is_err();
+        let name = match encoding {
+            Some(chosen) if is_legacy => chosen.decode(file.name_raw()).0,
+            _ => file.name().map_err(damaged)?,
+        };
+        names.push((relative(&name), is_legacy && encoding.is_none()));
     }
     if size > MAX_ARCHIVE_BYTES {
         return Err(format!(
@@ -87,13 +93,13 @@ pub fn unpack(
     }
     budget.bytes += size;
     budget.files += names.len();
-    let legacy = encoding.map_or_else(|| NameEncoding::guess(&names), NameEncoding::Standard);
-    let entry = |(index, name): (usize, &Vec<u8>)| Entry {
-        path: relative(&legacy.decode(name)),
+    let entry = |(index, (path, has_guessed_name))| Entry {
+        path,
+        has_guessed_name,
         content: content(&mut archive, index),
     };
     let mut entries: Vec<Entry> = names
-        .iter()
+        .into_iter()
         .enumerate()
         .map(entry)
         .filter(|it| !it.path.is_empty())

@@ -19,7 +19,7 @@ use fnv::FnvHasher;
 const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
 
 /// The files and folders that the app is built from, relative to the root of the repository.
-pub const SOURCES: [&str; 18] = [
+pub const SOURCES: [&str; 16] = [
     "core",
     "common",
     "web",
@@ -36,8 +36,6 @@ pub const SOURCES: [&str; 18] = [
     "cli/tests/example.rs",
     "examples",
     "tests/README.md",
-    "tests/api/growth.txt",
-    "tests/api/released.txt",
     "tests/native/paper_raft",
 ];
 

@@ -194,7 +194,6 @@ impl Behaviour {
     /// Whether a run has a change.
     #[must_use]
     #[inline]
-    #[doc(hidden)]
     pub fn has(self, change: Change) -> bool {
         self >= change.since()
     }

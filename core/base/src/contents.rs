@@ -27,19 +27,16 @@ pub trait NodeContents: Any + fmt::Debug {
     fn equals(&self, other: &dyn NodeContents) -> bool;
 
     /// The complete contents, if this value is only a placeholder that builds them on demand.
-    #[doc(hidden)]
     fn in_full(&self) -> Option<&dyn NodeContents> {
         None
     }
 
     /// The type of [`Self::in_full`], which is known without building it.
-    #[doc(hidden)]
     fn full_type(&self) -> Option<TypeId> {
         None
     }
 
     /// The keys that clients have written; `None` if the node has no store.
-    #[doc(hidden)]
     fn key_store(&self) -> Option<&dyn KeyStore> {
         None
     }
@@ -89,7 +86,6 @@ impl Contents {
     }
 
     /// Whether the contents are of this type. Unlike [`Self::get`], this never builds contents that are made on demand.
-    #[doc(hidden)]
     #[must_use]
     pub fn is<T: NodeContents>(&self) -> bool {
         (&*self.0 as &dyn Any).is::<T>()
@@ -119,7 +115,6 @@ impl Contents {
     }
 
     /// The keys that clients have written; `None` if the node has no store.
-    #[doc(hidden)]
     #[must_use]
     pub fn key_store(&self) -> Option<&dyn KeyStore> {
         self.0.key_store()

@@ -11,7 +11,6 @@ mod behaviour;
 mod clock;
 mod contents;
 mod date;
-mod deprecated;
 #[cfg(target_arch = "wasm32")]
 mod entropy;
 pub mod etcd_api;

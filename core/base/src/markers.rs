@@ -1,7 +1,7 @@
 //! Words that one crate prints and another one recognises.
 //!
-//! Events are a released format, so some facts reach the narrator and the app only as text. The writer and the reader
-//! both take that text from here, which keeps them from drifting apart. Because it enters the hashes of saved runs,
+//! Like their real counterparts, the simulated client programs print text, and the logs of the other systems hold commands as
+//! text. Whatever recognises such a text takes it from here, as its writer does. Because it enters the hashes of saved runs,
 //! rewording it needs a [`Change`](crate::Change).
 
 /// How a client of the paper's Raft begins the remark that it is sending a command again.

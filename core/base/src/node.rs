@@ -27,7 +27,6 @@ impl NodeId {
     }
 
     /// The node with this name, such as `n3`.
-    #[doc(hidden)]
     pub fn parse(name: &str) -> Option<Self> {
         let number = name.strip_prefix('n')?;
         if number.starts_with(['0', '+']) {
@@ -36,8 +35,7 @@ impl NodeId {
         number.parse().ok().and_then(Self::new)
     }
 
-    /// The node with this identifier in the raft crate; `None` for [`raft::INVALID_ID`].
-    #[doc(hidden)]
+    /// The node with this identifier in the raft crate; `None` for its `INVALID_ID`.
     pub fn from_raft(id: u64) -> Option<Self> {
         u8::try_from(id).ok().and_then(Self::new)
     }

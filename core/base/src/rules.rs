@@ -73,9 +73,6 @@ impl BrokenRule {
     }
 }
 
-/// The bit that marks a set as belonging to the paper's Raft. It stands for no rule, and is neither saved nor shown.
-const OF_PAPER: u16 = 1 << 15;
-
 /// A set of broken rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "Vec<BrokenRule>", into = "Vec<BrokenRule>")]
@@ -116,22 +113,7 @@ impl BrokenRules {
     /// The set as a number. Bit 0 stands for the first of [`BrokenRule::ALL`].
     #[must_use]
     pub fn bits(self) -> u16 {
-        self.0 & !OF_PAPER
-    }
-
-    /// Whether the set belongs to the paper's Raft. `Setup` and `SoakOptions` are released with public fields only,
-    /// and with a list of systems that cannot grow, so this is the one place where they can tell that system from etcd.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_of_paper(self) -> bool {
-        self.0 & OF_PAPER != 0
-    }
-
-    /// Marks the set as one for the paper's Raft or for another system, and leaves its rules unchanged.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn with_paper(self, is_of_paper: bool) -> Self {
-        Self(self.bits() | if is_of_paper { OF_PAPER } else { 0 })
+        self.0
     }
 
     /// The set with these [`Self::bits`]; `None` if one of them stands for no rule.

@@ -98,7 +98,6 @@ impl Console {
 
     /// Advances the run to `at`, or to the step after which a command has ended. Returns whether
     /// it has ended.
-    #[doc(hidden)]
     pub fn advance_until_ended(
         &mut self,
         run: &mut Run,
@@ -117,7 +116,6 @@ impl Console {
     }
 
     /// Advances the run to `at`, or to the step after which `find` has a result.
-    #[doc(hidden)]
     pub fn advance_until_found<T>(
         &mut self,
         run: &mut Run,

@@ -54,7 +54,7 @@ impl BlockingConsole {
     #[must_use]
     pub fn with_run(run: Run) -> Self {
         Self {
-            reader: CommandReader::new(run.setup().system_kind()),
+            reader: CommandReader::new(run.setup().system),
             run,
             console: Console::with_limits(OutputLimits::PROGRAM),
             jobs: BTreeMap::new(),
@@ -99,17 +99,15 @@ impl BlockingConsole {
     }
 
     /// Like [`Self::run_line`], but also returns the exit status.
-    #[doc(hidden)]
     pub fn run_line_with_status(&mut self, line: &str) -> Option<(String, i32)> {
         if !self.reader.is_open() {
-            self.host = prompt_host(self.run.setup().system_kind(), line);
+            self.host = prompt_host(self.run.setup().system, line);
         }
         let command = self.reader.read_line(line)?;
         Some(self.execute(&command))
     }
 
     /// The first line with a failure that no `||` has handled, even if it came before a `;` or in the background.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_failure(&self) -> Option<&str> {
         self.first_failure.as_deref()

@@ -55,9 +55,7 @@ pub fn is_misunderstood(line: &str) -> bool {
 
 /// Whether the cluster's system has a client program with this name.
 pub(crate) fn is_known(run: &Run, name: &str) -> bool {
-    systems::info(run.setup().system_kind())
-        .programs
-        .contains(&name)
+    systems::info(run.setup().system).programs.contains(&name)
 }
 
 /// Starts a program by its name.
@@ -98,7 +96,7 @@ pub(crate) fn run_line(
     context: &mut CommandContext<'_>,
     words: &[String],
 ) -> Result<Started, CommandOutput> {
-    let info = systems::info(context.run.setup().system_kind());
+    let info = systems::info(context.run.setup().system);
     let program = info.programs.first().copied().unwrap_or_default();
     match info.split_line {
         Some(_) => type_line_at_session(context, program, words.to_vec()),
@@ -157,7 +155,7 @@ fn start_program(
     node: NodeId,
     words: Vec<String>,
 ) -> Result<RequestId, CommandOutput> {
-    unsimulated_lines::check(run.setup().system_kind(), &words)?;
+    unsimulated_lines::check(run.setup().system, &words)?;
     let started = run
         .act(Action::StartProgram { node, words })
         .map_err(|error| CommandOutput::failure(error.to_string(), 1))?;
@@ -166,7 +164,7 @@ fn start_program(
 
 fn act(run: &mut Run, program: RequestId, input: ProgramAction) -> Result<(), CommandOutput> {
     if let ProgramAction::Line(words) = &input {
-        unsimulated_lines::check(run.setup().system_kind(), words)?;
+        unsimulated_lines::check(run.setup().system, words)?;
     }
     let acted = run.act(Action::Program { program, input });
     acted
@@ -216,7 +214,7 @@ impl Process for ClientProgram {
                 },
                 None => {
                     // `consul kv put KEY -` does fail without any input.
-                    self.has_read_all = context.run.setup().system_kind() != SystemKind::Consul;
+                    self.has_read_all = context.run.setup().system != SystemKind::Consul;
                     ProgramAction::Interrupt
                 }
             };
@@ -262,7 +260,7 @@ impl Process for ClientProgram {
 
 /// Splits a line that was typed at a running program.
 fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
-    let split = systems::info(run.setup().system_kind()).split_line;
+    let split = systems::info(run.setup().system).split_line;
     split.map_or_else(|| Ok(vec![line.to_owned()]), |split| split(line))
 }
 

@@ -175,7 +175,6 @@ fn trimmed_seconds(us: Micros) -> String {
 }
 
 /// Parses a duration such as `40ms`, of a day at most.
-#[doc(hidden)]
 pub fn parse_time_us(text: &str) -> Option<Micros> {
     parse_run_time_us(text).filter(|us| *us <= MAX_TIME_US)
 }
@@ -224,7 +223,6 @@ pub fn parse_range(text: &str) -> Option<DurationRange> {
 }
 
 /// Parses a percentage such as `5%` or `0.1%` into parts per million.
-#[doc(hidden)]
 pub fn parse_ppm(text: &str) -> Option<u32> {
     let ppm = parse_scaled(text.strip_suffix('%')?, 10_000)?;
     u32::try_from(ppm).ok()

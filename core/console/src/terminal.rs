@@ -160,7 +160,7 @@ impl Console {
         if let Err(output) = self.check_limits(line) {
             return Started::Ended(output);
         }
-        let system = run.setup().system_kind();
+        let system = run.setup().system;
         if is_session_line(system, line) {
             return self.start_in_session(run, id, place, line);
         }
@@ -283,7 +283,7 @@ impl Console {
     /// Runs the lines of a text one after the other, as a terminal does with a pasted text. A command that reads
     /// input gets the lines after its own.
     pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
-        let system = run.setup().system_kind();
+        let system = run.setup().system;
         let commands = text_commands(system, text);
         let cleaned = clean_text(text);
         let typed: Vec<&str> = cleaned.lines().collect();
@@ -447,7 +447,6 @@ impl Console {
     }
 
     /// Gives a stopped node the data directory that replaced its own while it was running, as `restart` does.
-    #[doc(hidden)]
     pub fn prepare_restart(&mut self, run: &mut Run, node: NodeId) -> Result<(), String> {
         let place = Place { node, host: None };
         crate::machines::Machines::of(&mut self.state.context(run, &place, None)).load_waiting()
@@ -463,13 +462,11 @@ impl Console {
     }
 
     /// Says whether the user has chosen the node of the next lines. If not, their paths and services are those of n1.
-    #[doc(hidden)]
     pub fn set_prompt_chosen(&mut self, is_chosen: bool) {
         self.state.lacks_prompt = !is_chosen;
     }
 
     /// Says whether `why` refuses questions in the next lines, because an answer would do a student's work.
-    #[doc(hidden)]
     pub fn set_answers_withheld(&mut self, is_withheld: bool) {
         self.state.withholds_answers = is_withheld;
     }
@@ -487,7 +484,6 @@ impl Console {
 
     /// Whether a line has a failure that no `||` has handled. Unlike the exit status, this counts a failure before a `;`, and
     /// does not count how a command ends after a signal.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_failed(&self, id: EntryId) -> bool {
         self.state.entries.has_failed(id)

@@ -6,7 +6,10 @@ use super::blocking::BlockingConsole;
 use super::client_program::is_misunderstood;
 
 fn console(system: SystemKind) -> BlockingConsole {
-    let setup = Setup::default().with_system(system);
+    let setup = Setup {
+        system,
+        ..Setup::default()
+    };
     BlockingConsole::new(setup, 1).expect("the setup is valid")
 }
 

@@ -5,14 +5,12 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::Request;
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
-use glassraft_raft::{Order, command_in, redirection_in};
+use glassraft_raft::{command_in, redirection_in};
 pub(crate) use glassraft_reasons::{is_timeout, milestones};
 use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
+use glassraft_world::orders::Order;
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{
-    Action, ClientMove, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
-    TimeoutRange,
-};
+use glassraft_world::{Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
 #[derive(Clone, Debug)]
@@ -253,9 +251,7 @@ impl<'a> Fact<'a> {
                     reads: (asked == Asked::Read).then_some(key),
                 }
             }
-            _ if system == SystemKind::Etcd && ClientMove::of(event).is_some() => {
-                Self::Moved { client }
-            }
+            ProgramEvent::Moved(_) => Self::Moved { client },
             ProgramEvent::Printed(output) => {
                 let reply = match output.outcome {
                     None => {
@@ -302,9 +298,15 @@ pub(crate) fn rules_out(node: &NodeFrame, entry: &LogEntry) -> bool {
 
 /// Whether an action changes how nodes choose their election timeouts.
 pub(crate) fn sets_timeouts(action: &Action) -> bool {
-    matches!(action, Action::ElectionTimeout { .. })
-        || TimeoutRange::of(action).is_some()
-        || matches!(Order::of(action), Some(Order::Timeouts(_)))
+    matches!(
+        action,
+        Action::ElectionTimeout { .. }
+            | Action::TimeoutRange(_)
+            | Action::Order {
+                order: Order::Timeouts(_),
+                ..
+            }
+    )
 }
 
 /// What a command to Redis, ZooKeeper or Consul is about.

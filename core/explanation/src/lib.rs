@@ -12,7 +12,6 @@
 //!
 //! They tell what has happened. Why something has not happened, they take from `glassraft_reasons`.
 
-mod by_system_id;
 mod fact;
 pub mod knowledge;
 pub mod narration;

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::PaperRule;
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::orders::PaperRule;
 use glassraft_world::{Event, EventId, EventKind, MessageKind};
 
 use crate::fact::Fact;

@@ -1,7 +1,8 @@
 //! Turns a path of representatives into console lines, in which the nodes keep their names.
 
 use glassraft_base::NodeId;
-use glassraft_raft::{Envelope, Input, NodeState, Request};
+use glassraft_raft::{Envelope, Input, NodeState};
+use glassraft_world::orders::Request;
 use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{Gap, Model};

@@ -4,7 +4,8 @@ use std::fmt;
 
 use glassraft_base::{NodeId, wording};
 use glassraft_logs::{Cell, Row, Table};
-use glassraft_raft::{Members, NodeState, Room, RuleChange, RuleChanges};
+use glassraft_raft::{Members, NodeState, Room, RuleChanges};
+use glassraft_world::orders::RuleChange;
 
 use crate::error::ExploreError;
 use crate::goal::Goal;

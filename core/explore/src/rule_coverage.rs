@@ -1,6 +1,7 @@
 //! What a search can tell about each changed rule, and which steps it needs for that.
 
-use glassraft_raft::{PaperRule, RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::{PaperRule, RuleChange};
 
 /// The changes that affect only what clients see. A search has no clients, so it says nothing about these.
 #[must_use]

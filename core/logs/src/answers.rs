@@ -50,7 +50,6 @@ impl Answers {
 
     /// Answers the questions about a table, and says that Raft can reach it only if `replay` confirms the history. That
     /// callback plays steps on new nodes, and returns what they then hold.
-    #[doc(hidden)]
     #[must_use]
     pub fn replayed(
         table: &Table,
@@ -186,7 +185,6 @@ impl Answers {
     }
 
     /// What qualifies the answer to whether Raft can reach the table, in whole sentences.
-    #[doc(hidden)]
     #[must_use]
     pub fn caveats(&self) -> Vec<Wording> {
         let mut all = Vec::new();
@@ -222,28 +220,24 @@ impl Answers {
 
     /// What the leader may commit; `None` unless the table names one that is up, and either gives its matchIndex, or shows
     /// all logs so that the answer does not hinge on nodes that have left its term.
-    #[doc(hidden)]
     #[must_use]
     pub fn committable(&self) -> Option<Committable> {
         self.committable
     }
 
     /// Whether the candidates that the table names can still win their terms, and whether two nodes can win the same.
-    #[doc(hidden)]
     #[must_use]
     pub fn elections(&self) -> &[Wording] {
         &self.elections
     }
 
     /// Whose acknowledgements the leader needs and has, in a table with configurations or a matchIndex.
-    #[doc(hidden)]
     #[must_use]
     pub fn acknowledgements(&self) -> &[Wording] {
         &self.acknowledgements
     }
 
     /// What each node whose lastApplied is named may apply next.
-    #[doc(hidden)]
     #[must_use]
     pub fn applications(&self) -> &[Wording] {
         &self.applications

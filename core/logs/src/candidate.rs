@@ -147,21 +147,18 @@ impl Candidate {
     }
 
     /// The majorities that the candidate needs, with the votes that it certainly gets. There are two in a joint configuration.
-    #[doc(hidden)]
     #[must_use]
     pub fn majorities(&self) -> &[Majority] {
         &self.majorities
     }
 
     /// Whether the candidate's configuration lets it start an election.
-    #[doc(hidden)]
     #[must_use]
     pub fn may_stand(&self) -> bool {
         self.may_stand
     }
 
     /// The verdict with the count of each majority, if the table has configurations and the node is up.
-    #[doc(hidden)]
     #[must_use]
     pub fn reason(&self) -> Option<Wording> {
         let node = self.has_reason.then_some(self.node)?;

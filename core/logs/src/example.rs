@@ -47,7 +47,6 @@ impl Example {
     }
 
     /// The story in full. There are no passages only if nothing happens.
-    #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> &[Passage] {
         &self.passages
@@ -56,7 +55,6 @@ impl Example {
     /// Whether each passage is the election, the appending or the replication of a round. Rounds leave out failed
     /// elections, commit indexes and restarts, so the history of a table with settings is told step by step instead, as
     /// is every example with configurations or snapshots.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_told_by_rounds(&self) -> bool {
         self.is_told_by_rounds
@@ -200,7 +198,6 @@ impl Round {
     }
 
     /// Who wins the term, and with which votes.
-    #[doc(hidden)]
     #[must_use]
     pub fn election(&self) -> Sentence {
         Sentence::Elected {

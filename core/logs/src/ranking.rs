@@ -21,21 +21,18 @@ impl Table {
     }
 
     /// The nodes whose logs are known, the most up-to-date first. Those in one list are equally up-to-date.
-    #[doc(hidden)]
     #[must_use]
     pub fn ranking(&self) -> Vec<Vec<NodeId>> {
         self.ranks().into_iter().map(|(_, nodes)| nodes).collect()
     }
 
     /// The ranking as in `n1 > n2 = n3`.
-    #[doc(hidden)]
     #[must_use]
     pub fn ranking_line(&self) -> String {
         Vec::from_iter(self.ranking().iter().map(|nodes| joined(nodes, " = "))).join(" > ")
     }
 
     /// A sentence for each tie in the ranking, and for each step down.
-    #[doc(hidden)]
     #[must_use]
     pub fn ranking_reasons(&self) -> Vec<Wording> {
         let ranks = self.ranks();

@@ -127,35 +127,30 @@ impl Row {
     }
 
     /// The last index that the node's snapshot covers, or 0. [`Row::log`] includes the covered entries.
-    #[doc(hidden)]
     #[must_use]
     pub fn snapshot(&self) -> u64 {
         self.snapshot
     }
 
     /// The node's lastApplied, if the table names it.
-    #[doc(hidden)]
     #[must_use]
     pub fn applied(&self) -> Option<u64> {
         self.applied
     }
 
     /// The node's matchIndex for a peer, if the table names it.
-    #[doc(hidden)]
     #[must_use]
     pub fn match_index(&self, peer: NodeId) -> Option<u64> {
         self.match_indexes.get(&peer).copied()
     }
 
     /// Whether the node is a candidate in its term.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_candidate(&self) -> bool {
         self.is_candidate
     }
 
     /// This row with a snapshot up to another index. Before that index, its log may have 0 for unknown terms.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_snapshot(self, snapshot: u64) -> Self {
         Self {
@@ -166,14 +161,12 @@ impl Row {
     }
 
     /// This row with another lastApplied.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_applied(self, applied: Option<u64>) -> Self {
         Self { applied, ..self }
     }
 
     /// This row with another matchIndex for a peer.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_match_index(mut self, peer: NodeId, index: Option<u64>) -> Self {
         match index {
@@ -184,7 +177,6 @@ impl Row {
     }
 
     /// This row as a candidate, which does not lead, or no longer as one.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_candidacy(self, is_candidate: bool) -> Self {
         let leads = self.leads && !is_candidate;

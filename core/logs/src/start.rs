@@ -75,42 +75,36 @@ impl NodeStart {
     }
 
     /// A leader's matchIndex for a peer, which is below its nextIndex.
-    #[doc(hidden)]
     #[must_use]
     pub fn match_index(&self, peer: NodeId) -> u64 {
         self.match_indexes.get(&peer).copied().unwrap_or(0)
     }
 
     /// The members before any configuration entry; `None` for all nodes.
-    #[doc(hidden)]
     #[must_use]
     pub fn members(&self) -> Option<&[NodeId]> {
         self.members.as_deref()
     }
 
     /// The node's configuration entries with their indexes, including those that its snapshot covers.
-    #[doc(hidden)]
     #[must_use]
     pub fn configurations(&self) -> &[(u64, Configuration)] {
         &self.configurations
     }
 
     /// The last index that the node's snapshot covers, or 0.
-    #[doc(hidden)]
     #[must_use]
     pub fn snapshot(&self) -> u64 {
         self.snapshot
     }
 
     /// The node's lastApplied, from the end of its snapshot to its commit index.
-    #[doc(hidden)]
     #[must_use]
     pub fn applied(&self) -> u64 {
         self.applied.unwrap_or(self.commit)
     }
 
     /// Whether the node is a candidate, which has counted no vote but its own. A node that is down is not.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_candidate(&self) -> bool {
         self.is_candidate

@@ -132,7 +132,6 @@ impl Survival {
     }
 
     /// What the answer assumes, and why it leaves the fate of an entry open, in whole sentences.
-    #[doc(hidden)]
     #[must_use]
     pub fn caveats(&self) -> Vec<Wording> {
         let mut known = self.table.whole_logs().into_iter().flatten();

@@ -323,35 +323,30 @@ impl Table {
     }
 
     /// The members before any configuration entry, if the table names them. Otherwise all nodes are members.
-    #[doc(hidden)]
     #[must_use]
     pub fn members(&self) -> Option<&[NodeId]> {
         self.members.as_deref()
     }
 
     /// Whether the table names the first members, as each with a configuration entry does.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_membership(&self) -> bool {
         self.members.is_some()
     }
 
     /// Whether a row begins with a snapshot.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_snapshots(&self) -> bool {
         self.last_snapshot() > 0
     }
 
     /// The configuration that an entry holds.
-    #[doc(hidden)]
     #[must_use]
     pub fn configuration_at(&self, cell: Cell) -> Option<&Configuration> {
         self.changes.get(&(self.term_at(cell)?, length(cell.index)))
     }
 
     /// The latest configuration of a node; `None` if that depends on its unknown log.
-    #[doc(hidden)]
     #[must_use]
     pub fn configuration_of(&self, node: NodeId) -> Option<Configuration> {
         let log = self
@@ -366,7 +361,6 @@ impl Table {
     }
 
     /// Whether the term of an entry was filled in, because the row shows only the snapshot that covers it.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_guessed(&self, cell: Cell) -> bool {
         self.row(cell.node)
@@ -374,7 +368,6 @@ impl Table {
     }
 
     /// The table with other first members.
-    #[doc(hidden)]
     pub fn with_members(&self, members: Option<Vec<NodeId>>) -> Result<Self, TableError> {
         Self {
             members,
@@ -384,7 +377,6 @@ impl Table {
     }
 
     /// The table with a configuration in an entry, or with an ordinary command, in all logs that have the entry.
-    #[doc(hidden)]
     pub fn with_configuration(
         &self,
         index: u64,

@@ -14,7 +14,6 @@ pub struct Cell {
 
 /// Something that holds in every run of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Property {
     /// The terms within a log never decrease.
     RisingTerms,

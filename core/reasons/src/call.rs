@@ -8,9 +8,7 @@ use glassraft_base::{NodeId, RequestId};
 use glassraft_raft::{command_in, is_local_read};
 use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{
-    ClientMove, Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind,
-};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind};
 
 use crate::entry_id::EntryId;
 use crate::history::appended;
@@ -79,10 +77,9 @@ impl Call {
             if let EventKind::Program {
                 id: own,
                 node,
-                event: step,
+                event: ProgramEvent::Moved(_),
             } = &later.kind
                 && *own == id
-                && ClientMove::of(step).is_some()
             {
                 call.node = *node;
             } else if let Some(reply) = reply_in(moment.system(), id, event, later) {

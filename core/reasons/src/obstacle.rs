@@ -1,8 +1,8 @@
 //! What stops a round trip between two nodes, or slows it down.
 
 use glassraft_base::{Micros, NodeId, NodeOptions, RequestId};
-use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::orders::Order;
 use glassraft_world::{
     Action, ClockChange, DiskChange, DiskSetup, DurationRange, EventId, Latency, LinkChange,
     MessageFault, NetworkSetup, Packet, ProgramAction, TimeoutRange,
@@ -136,7 +136,7 @@ impl Obstacle {
                     node: Some(node),
                     range: has_options.then(|| timeouts_of(&moment.setup.options)),
                 };
-                usual.action()
+                Action::TimeoutRange(usual)
             }
             Self::NoOwnEntry(leader) => Order::Propose { count: 1 }.at(leader),
             Self::PausedClient(program) => Action::Program {

@@ -56,7 +56,7 @@ impl<'a> Moment<'a> {
     }
 
     pub(crate) fn system(self) -> SystemKind {
-        self.setup.system_kind()
+        self.setup.system
     }
 
     pub(crate) fn node(self, node: NodeId) -> Option<&'a NodeFrame> {

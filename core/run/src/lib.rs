@@ -30,7 +30,6 @@
 //! random runs for broken promises.
 
 mod branches;
-mod by_system_id;
 pub mod check;
 mod events;
 mod follow;
@@ -61,7 +60,7 @@ pub use frame::{
 };
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{
-    KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memo, Memos,
+    KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memos,
     ProgramUpdate, RaftStep, RaftStepTracker, RaftTrigger, Receipt, RecordedAction, Recording, Run,
     SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind, StepMatcher,
 };

@@ -77,7 +77,7 @@ pub(crate) fn start(
     seed: u64,
     events: &mut Vec<Event>,
 ) -> Result<Box<dyn Simulation>, SetupError> {
-    match setup.system_kind() {
+    match setup.system {
         SystemKind::Etcd => glassraft_etcd::start(setup, seed, events),
         SystemKind::Raft => glassraft_raft::start(setup, seed, events),
         SystemKind::Redis => glassraft_redis::start(setup, seed, events),

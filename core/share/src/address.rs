@@ -9,7 +9,6 @@ pub(super) const LOGS: &str = "logs=";
 const MAX_ENCODINGS: usize = 2;
 
 /// A text without what chats, mail filters and editors add to a link within it.
-#[doc(hidden)]
 pub fn unescaped(text: &str) -> String {
     // Editors add the last three of these, so that a long word can be broken.
     const ENTITIES: [(&str, &str); 10] = [

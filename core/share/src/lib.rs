@@ -8,7 +8,6 @@
 mod address;
 pub mod backup;
 mod behaviour;
-mod by_system_id;
 pub mod export;
 pub mod limits;
 pub mod link;
@@ -23,13 +22,12 @@ mod table_start;
 mod wire;
 
 pub use behaviour::may_differ;
-pub use by_system_id::Start;
 pub use link::LinkError;
 pub use packed_log::{PackedLog, Piece};
 pub use position::Position;
 pub use read::{ReadError, read, read_session, read_session_of_size, wrapped_json};
 pub use scenario::{Scenario, ScenarioError};
 pub use session::{Session, SessionError};
-pub use start::{RunStart, StartError};
+pub use start::{Start, StartError};
 pub use table_start::{AddressError, TableStart};
 pub use wire::DecodeError;

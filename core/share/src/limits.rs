@@ -12,6 +12,7 @@ use glassraft_base::etcd_api::{
     RestoreConfig, StreamRequest, WatchRequest, WatchRequestUnion,
 };
 use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, NodeOptions};
+use glassraft_run::text::stored_words;
 use glassraft_run::{RecordedAction, Recording};
 use glassraft_world::{
     Action, ClockChange, DiskChange, LinkChange, MAX_GROUPS_PER_PARTITION, MAX_NODES, MAX_WORDS,
@@ -175,7 +176,7 @@ impl LimitChecker {
     /// A checker for the actions of a run. In a file, its setup may follow later.
     pub(super) fn new(setup: Option<&Setup>) -> Self {
         Self {
-            max_nodes: setup.map_or(MAX_PROGRAM_NODES, |known| known.system_kind().max_nodes()),
+            max_nodes: setup.map_or(MAX_PROGRAM_NODES, |known| known.system.max_nodes()),
             max_steps: MAX_STEPS,
             max_payload_bytes: MAX_PAYLOAD_BYTES,
             tick_us: setup.map_or(Micros::MAX, |known| known.options.tick_us.max(1)),
@@ -306,6 +307,14 @@ impl LimitChecker {
                 input: ProgramAction::Line(words),
                 ..
             } => self.check_words(words)?,
+            Action::Order { .. }
+            | Action::Reseed { .. }
+            | Action::NewCluster { .. }
+            | Action::TimeoutRange(_)
+            | Action::Dial(_)
+            | Action::Memo { .. } => {
+                self.check_words(&stored_words::write(action).unwrap_or_default())?
+            }
             Action::Crash { .. }
             | Action::Restart { .. }
             | Action::Pause { .. }

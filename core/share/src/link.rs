@@ -9,7 +9,7 @@
 //!
 //! # Compatibility
 //! Links open in all later versions. The version of the format changes with the bytes, and old formats can still
-//! be read. A run keeps the [`Behaviour`] under which it was recorded. A short link starts a run
+//! be read. A run keeps the [`Behaviour`](glassraft_base::Behaviour) under which it was recorded. A short link starts a run
 //! as the current version does.
 //!
 //! # Untrusted links
@@ -26,19 +26,16 @@ use miniz_oxide::deflate::core::{
 };
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-use glassraft_base::Behaviour;
 use glassraft_base::NodeId;
 use glassraft_run::Recording;
 
 use super::address::parameters;
-use super::by_system_id::Start;
 use super::limits::{self, LimitError};
 use super::position::Position;
-use super::start::{RunStart, StartError, quoted};
+use super::start::{Start, StartError, quoted};
 use super::table_start::TableStart;
 use super::wire::{self, DecodeError};
 
-#[doc(hidden)]
 pub use super::address::unescaped;
 
 /// The maximum length of a link. Browsers allow more, some programs that forward links less.
@@ -147,7 +144,7 @@ impl From<LimitError> for LinkError {
 /// # Errors
 /// The recording is beyond the limits, so the link could not be read.
 pub fn encode(recording: &Recording) -> Result<String, LinkError> {
-    if let Some(start) = RunStart::of(recording) {
+    if let Some(start) = Start::of(recording) {
         return Ok(start.to_fragment());
     }
     limits::check(recording)?;
@@ -200,7 +197,6 @@ pub fn with_picture(fragment: &str, name: &str) -> String {
 }
 
 /// The node whose knowledge an address asks for: n3 in `seed=7&seen-by=n3`.
-#[doc(hidden)]
 #[must_use]
 pub fn witness_of(address: &str) -> Option<NodeId> {
     parameters(address)
@@ -209,7 +205,6 @@ pub fn witness_of(address: &str) -> Option<NodeId> {
 }
 
 /// Adds the node whose knowledge is shown to a fragment that names none.
-#[doc(hidden)]
 #[must_use]
 pub fn with_witness(fragment: &str, node: NodeId) -> String {
     format!("{fragment}&{SEEN_BY}{node}")
@@ -219,14 +214,12 @@ pub fn with_witness(fragment: &str, node: NodeId) -> String {
 const WHOLE_CATALOG: &str = "catalog=all";
 
 /// Whether an address asks for enlarged catalogs, as `seed=7&catalog=all` does.
-#[doc(hidden)]
 #[must_use]
 pub fn has_whole_catalog(address: &str) -> bool {
     parameters(address).iter().any(|it| it == WHOLE_CATALOG)
 }
 
 /// Lets a fragment ask for enlarged catalogs.
-#[doc(hidden)]
 #[must_use]
 pub fn with_whole_catalog(fragment: &str) -> String {
     format!("{fragment}&{WHOLE_CATALOG}")
@@ -294,14 +287,6 @@ pub fn decode_text(packed: &str) -> Result<String, LinkError> {
 /// # Errors
 /// The link is invalid.
 pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
-    decode_with(fragment, default.into())
-}
-
-/// Reads a link as [`decode`] does, with defaults that can name any system.
-///
-/// # Errors
-/// The link is invalid.
-pub fn decode_with(fragment: &str, default: RunStart) -> Result<Recording, LinkError> {
     check_length(fragment.len())?;
     let (fragment, _) = split_moment(fragment.strip_prefix('#').unwrap_or(fragment));
     if let Some(start) = TableStart::from_address(fragment) {
@@ -309,7 +294,7 @@ pub fn decode_with(fragment: &str, default: RunStart) -> Result<Recording, LinkE
     }
     let named = fragment.split_once('=');
     let Some((_, run)) = named.filter(|(name, _)| [NAME, MODIFIED_NAME].contains(name)) else {
-        let start = RunStart::parse(fragment, default).map_err(LinkError::Start)?;
+        let start = Start::parse(fragment, default).map_err(LinkError::Start)?;
         let setup = start.setup().map_err(LimitError::Setup)?;
         return Ok(Recording {
             setup,
@@ -335,28 +320,6 @@ fn table_recording(start: Option<TableStart>) -> Result<Recording, LinkError> {
         .ok_or(unreadable)?
         .recording()
         .map_err(|_| impossible)?)
-}
-
-/// The number of the behaviour with which the run of a valid link was recorded. A short link means the present one.
-#[deprecated(note = "use `setup.behaviour` of the decoded recording")]
-#[must_use]
-pub fn behaviour(fragment: &str) -> u32 {
-    recorded_behaviour(fragment).0
-}
-
-/// Whether the recording of this link can take another course than in the version that made the link.
-#[deprecated(note = "use `share::may_differ` with the recording's behaviour and actions")]
-#[must_use]
-pub fn may_differ(recording: &Recording, fragment: &str) -> bool {
-    crate::may_differ(recorded_behaviour(fragment), &recording.actions)
-}
-
-fn recorded_behaviour(fragment: &str) -> Behaviour {
-    match decode(fragment, Start::default()) {
-        Ok(recording) => recording.setup.behaviour,
-        Err(LinkError::Content(DecodeError::Behaviour { found })) => found,
-        Err(_) => Behaviour::PRESENT,
-    }
 }
 
 /// Compresses bytes, and writes them with the format and a checksum.

@@ -6,12 +6,12 @@ use std::fmt;
 use glassraft_base::stdio::clean_text;
 use glassraft_run::Recording;
 
-use super::by_system_id::Start;
 use super::limits::Size;
 use super::link::{self, LinkError};
 use super::run_log;
 use super::scenario::{self, ScenarioError};
 use super::session::{self, Session, SessionError};
+use super::start::Start;
 
 /// A text holds no valid recording.
 #[derive(Clone, Debug, PartialEq, Eq)]

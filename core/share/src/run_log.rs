@@ -172,13 +172,6 @@ impl Reader {
         })
     }
 
-    /// The number of the behaviour with which the run was recorded.
-    #[deprecated(note = "use `setup().behaviour`")]
-    #[must_use]
-    pub fn behaviour(&self) -> u32 {
-        self.setup.behaviour.0
-    }
-
     /// The setup of the run.
     #[must_use]
     pub fn setup(&self) -> &Setup {

@@ -9,7 +9,7 @@ use glassraft_world::{Setup, SetupError, SystemKind};
 
 /// The start of a run with the default setup of a system, except for the number of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RunStart {
+pub struct Start {
     /// The system that runs. Links without one mean etcd.
     pub system: SystemKind,
     /// The number of nodes.
@@ -18,7 +18,7 @@ pub struct RunStart {
     pub seed: u64,
 }
 
-impl Default for RunStart {
+impl Default for Start {
     fn default() -> Self {
         Self::of_system(SystemKind::Etcd)
     }
@@ -59,8 +59,7 @@ impl fmt::Display for StartError {
             }
             Self::Twice { name } => write!(f, "`{name}' occurs twice"),
             Self::System { found } => {
-                let names = systems::all().map(SystemKind::id);
-                let known: Vec<_> = names.filter(|name| name != found).collect();
+                let known = Vec::from_iter(systems::all().map(SystemKind::id));
                 write!(
                     f,
                     "system is `{found}', but must be one of {}",
@@ -83,7 +82,7 @@ impl std::error::Error for StartError {}
 /// The maximum length of an invalid text in an error.
 const MAX_QUOTED_CHARS: usize = 40;
 
-impl RunStart {
+impl Start {
     /// The first run of a system.
     #[must_use]
     pub fn of_system(system: SystemKind) -> Self {
@@ -94,7 +93,7 @@ impl RunStart {
     #[must_use]
     pub fn new(setup: &Setup, seed: u64) -> Self {
         Self {
-            system: setup.system_kind(),
+            system: setup.system,
             nodes: setup.nodes,
             seed,
         }
@@ -217,7 +216,7 @@ pub(super) fn quoted(text: &str) -> String {
 mod tests {
     use super::*;
 
-    const DEFAULT: RunStart = RunStart {
+    const DEFAULT: Start = Start {
         system: SystemKind::Etcd,
         nodes: 5,
         seed: 1,
@@ -227,21 +226,21 @@ mod tests {
     fn a_short_link_is_read_back() {
         for system in systems::all() {
             for (nodes, seed) in [(3, 0), (9, u64::MAX)] {
-                let start = RunStart {
+                let start = Start {
                     system,
                     nodes,
                     seed,
                 };
-                assert_eq!(RunStart::parse(&start.to_fragment(), DEFAULT), Ok(start));
+                assert_eq!(Start::parse(&start.to_fragment(), DEFAULT), Ok(start));
             }
         }
     }
 
     #[test]
     fn omitted_parts_have_defaults() {
-        assert_eq!(RunStart::parse("", DEFAULT), Ok(DEFAULT));
-        let start = RunStart { seed: 7, ..DEFAULT };
-        assert_eq!(RunStart::parse("seed=7", DEFAULT), Ok(start));
+        assert_eq!(Start::parse("", DEFAULT), Ok(DEFAULT));
+        let start = Start { seed: 7, ..DEFAULT };
+        assert_eq!(Start::parse("seed=7", DEFAULT), Ok(start));
     }
 
     #[test]
@@ -260,7 +259,7 @@ mod tests {
             "x=1",
             "%E0%A4%A&&==",
         ] {
-            assert!(RunStart::parse(fragment, DEFAULT).is_err(), "{fragment}");
+            assert!(Start::parse(fragment, DEFAULT).is_err(), "{fragment}");
         }
     }
 }

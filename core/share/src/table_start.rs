@@ -6,12 +6,13 @@ use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 use glassraft_base::NodeId;
 use glassraft_logs::{Table, TableError};
-use glassraft_raft::{Order, RuleChanges, Setting, Settings};
+use glassraft_raft::{RuleChanges, Settings, load_order};
 use glassraft_run::{Recording, Run};
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Setup, SystemKind};
 
 use super::address::{LOGS, parameters};
-use super::start::{RunStart, quoted};
+use super::start::{Start, quoted};
 
 /// The signs of a table that would end or break a link in Markdown.
 const ESCAPED: &AsciiSet = &CONTROLS.add(b'[').add(b']');
@@ -100,7 +101,7 @@ impl TableStart {
     /// # Errors
     /// The table is impossible, so real nodes cannot start from it.
     pub fn run(&self) -> Result<Run, TableError> {
-        let load = Order::load(&self.table)?;
+        let load = load_order(&self.table)?;
         let setup = Setup {
             nodes: self.table.nodes().last().map_or(1, NodeId::number),
             ..Setup::of_system(SystemKind::Raft)
@@ -166,7 +167,6 @@ impl TableStart {
 
     /// The text for the value of `logs=`. A plus stands for a space, unless it belongs to a configuration: then it lies
     /// between two spaces, or opens a bracket.
-    #[doc(hidden)]
     #[must_use]
     pub fn decoded(value: &str) -> String {
         let marked = value.replace("+++", " + ");
@@ -219,7 +219,7 @@ impl TableStart {
                 _ if OF_VIEW.contains(&name) => continue,
                 _ if seen.contains(&name) => return Err(format!("`{name}' occurs twice")),
                 "seed" => {
-                    self.seed = RunStart::parse_seed(value).map_err(|error| error.to_string())?;
+                    self.seed = Start::parse_seed(value).map_err(|error| error.to_string())?;
                 }
                 "no-op" => self.settings = self.settings.with(Setting::NoOp(is_on()?)),
                 "fast-back-up" => self.settings = self.settings.with(Setting::FastBackUp(is_on()?)),

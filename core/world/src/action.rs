@@ -6,7 +6,10 @@ use glassraft_base::etcd_api::{Request, RestoreConfig, StreamRequest};
 use glassraft_base::json::{self, object};
 use glassraft_base::{Micros, NodeId, NodeOptions, RequestId};
 
-use super::{DurationRange, EventId, Latency, ProgramAction, Workload};
+use super::orders::Order;
+use super::{
+    Dial, DurationRange, EventId, Latency, NewCluster, ProgramAction, TimeoutRange, Workload,
+};
 
 /// The maximum number of groups in one partition.
 pub const MAX_GROUPS_PER_PARTITION: usize = 32;
@@ -14,14 +17,11 @@ pub const MAX_GROUPS_PER_PARTITION: usize = 32;
 /// The maximum number of words in the command line of a client program.
 pub const MAX_WORDS: usize = 1_024;
 
-/// The first word of an [`Action::StartProgram`] that is an [order](Action::is_order).
-pub const ORDER_PROGRAM: &str = "raftctl";
-
 /// An action of the user. A run records all of them, and is a function of its setup, its seed
 /// and its actions.
 ///
 /// The names of variants and fields are part of the format of scenario files. Variants with
-/// `#[serde(skip)]` are written in a shorter form, which `core/share/src/scenario/action.rs` defines.
+/// `#[serde(skip)]` are written in another form, which `core/share/src/scenario/action.rs` defines.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(
     rename_all = "snake_case",
@@ -201,6 +201,54 @@ pub enum Action {
         /// The snapshot and the new cluster.
         config: Box<RestoreConfig>,
     },
+    /// Replaces the disk of a stopped member of etcd, so that it founds a new cluster without a snapshot file.
+    #[serde(skip)]
+    NewCluster { node: NodeId, cluster: NewCluster },
+    /// Tells a node of the paper's Raft what to do. An order to the whole cluster names n1.
+    #[serde(skip)]
+    Order { node: NodeId, order: Order },
+    /// Sets the range from which nodes draw their election timeouts.
+    #[serde(skip)]
+    TimeoutRange(TimeoutRange),
+    /// From now on, the network, the disks and the nodes of etcd or the paper's Raft draw other random numbers.
+    ///
+    /// A node draws one election timeout for a whole term, which would settle the next election in advance. Each running timer
+    /// is therefore drawn again, among the timeouts that have not passed yet, unless the user has chosen its timeout. Messages
+    /// and disk writes that are under way keep their times.
+    #[serde(skip)]
+    Reseed {
+        /// Selects the random numbers.
+        number: u32,
+    },
+    /// Configures the client of etcd that sends the next request or opens the next stream. It has no event.
+    #[serde(skip)]
+    Dial(Dial),
+    /// Changes what a console remembers about the run, such as the node that an address stands for. As an action, it stays in step
+    /// with the cluster through links, branches and undo. It never reaches the world, and has no event.
+    #[serde(skip)]
+    Memo {
+        /// What the memo is about. Only the console interprets it.
+        key: String,
+        /// The new value; `None` deletes the memo.
+        value: Option<String>,
+    },
+}
+
+impl Order {
+    /// The action that gives the order to a node.
+    #[must_use]
+    pub fn at(&self, node: NodeId) -> Action {
+        Action::Order {
+            node,
+            order: self.clone(),
+        }
+    }
+
+    /// The action for an order to the whole cluster: [`Self::Load`], [`Self::Members`] or [`Self::Set`].
+    #[must_use]
+    pub fn action(&self) -> Action {
+        self.at(const { NodeId::new(1).expect("numbers start at 1") })
+    }
 }
 
 impl Action {
@@ -240,7 +288,10 @@ impl Action {
             | Self::OpenStream { node, .. }
             | Self::StartProgram { node, .. }
             | Self::Output { node, .. }
+            | Self::NewCluster { node, .. }
+            | Self::Order { node, .. }
             | Self::Restore { node, .. } => *node,
+            Self::TimeoutRange(timeouts) => timeouts.node.unwrap_or(first),
             Self::WithToken { action, .. } | Self::External { action, .. } => action.node(),
             Self::Link { from, .. } => *from,
             Self::Partition { groups } => groups.iter().flatten().copied().next().unwrap_or(first),
@@ -250,34 +301,51 @@ impl Action {
             | Self::CancelRequest { .. }
             | Self::SendOnStream { .. }
             | Self::CloseStream { .. }
+            | Self::Reseed { .. }
+            | Self::Dial(_)
+            | Self::Memo { .. }
             | Self::Program { .. } => first,
         }
     }
 
-    /// Whether this is an order to the paper's Raft, such as a table to start from. It has the form of
-    /// [`Action::StartProgram`], but it starts no program: like a fault, it takes effect at once.
+    /// The order to the paper's Raft that the action gives, if any.
     #[must_use]
-    pub fn is_order(&self) -> bool {
-        matches!(self, Self::StartProgram { words, .. }
-            if words.first().is_some_and(|name| name == ORDER_PROGRAM))
+    pub fn order(&self) -> Option<&Order> {
+        match self {
+            Self::Order { order, .. } => Some(order),
+            _ => None,
+        }
+    }
+
+    /// Whether the action reaches into the nodes themselves, as no message or fault could.
+    #[must_use]
+    pub fn steers_nodes(&self) -> bool {
+        matches!(
+            self,
+            Self::Order { .. }
+                | Self::NewCluster { .. }
+                | Self::TimeoutRange(_)
+                | Self::Reseed { .. }
+        )
     }
 
     /// Whether this is an action of a client, not of an administrator.
     #[must_use]
     pub fn is_by_client(&self) -> bool {
-        !self.is_order()
-            && matches!(
-                self,
-                Self::Request { .. }
-                    | Self::WithToken { .. }
-                    | Self::External { .. }
-                    | Self::CancelRequest { .. }
-                    | Self::OpenStream { .. }
-                    | Self::SendOnStream { .. }
-                    | Self::CloseStream { .. }
-                    | Self::StartProgram { .. }
-                    | Self::Program { .. }
-            )
+        matches!(
+            self,
+            Self::Request { .. }
+                | Self::WithToken { .. }
+                | Self::External { .. }
+                | Self::CancelRequest { .. }
+                | Self::OpenStream { .. }
+                | Self::SendOnStream { .. }
+                | Self::CloseStream { .. }
+                | Self::StartProgram { .. }
+                | Self::Program { .. }
+                | Self::Dial(_)
+                | Self::Memo { .. }
+        )
     }
 
     /// Whether a client sends a request or opens a stream, and nothing else is said about it.
@@ -293,6 +361,17 @@ impl Action {
             Self::WithToken { action, .. } => action.is_plain_call(),
             action => action.is_plain_call(),
         }
+    }
+}
+
+/// The cluster that the node of an action belongs to from now on, if the action restores a snapshot or founds a new cluster.
+/// The log begins in the same way in both cases, but only the first has a snapshot.
+#[must_use]
+pub fn founded_cluster(action: &Action) -> Option<RestoreConfig> {
+    match action {
+        Action::Restore { config, .. } => Some((**config).clone()),
+        Action::NewCluster { node, cluster } => Some(cluster.config(*node)),
+        _ => None,
     }
 }
 

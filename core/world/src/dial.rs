@@ -1,18 +1,12 @@
-//! How a recording says that a client of etcd knows several endpoints.
+//! A client of etcd that knows several endpoints.
 
 use glassraft_base::etcd_api::AuthenticateRequest;
 use glassraft_base::{MAX_NODES, Micros, NodeId};
 
-use crate::action::Action;
-
-/// The first word of the action that records a [`Dial`].
-const NAME: &str = "dial";
+use crate::action_error::{ActionError, ensure_valid};
 
 /// The configuration of the client that sends the next request or opens the next stream.
-///
-/// The released [`Action`] names one node for each call and cannot grow, so this is recorded directly before the call, as the words of
-/// an [`Action::StartProgram`]. It starts no program and has no event.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dial {
     /// The nodes that the client may connect to, in the order in which it tries them. There is at least one.
     pub endpoints: Vec<NodeId>,
@@ -36,53 +30,12 @@ impl Dial {
         }
     }
 
-    /// The action that records the configuration.
-    #[must_use]
-    pub fn action(&self) -> Action {
-        let names: Vec<String> = self.endpoints.iter().map(NodeId::to_string).collect();
-        let mut words = vec![
-            NAME.to_owned(),
-            names.join(","),
-            self.keepalive_time_us.to_string(),
-            self.keepalive_timeout_us.to_string(),
-        ];
-        if let Some(login) = &self.login {
-            words.extend([login.name.clone(), login.password.clone()]);
-        }
-        Action::StartProgram {
-            node: const { NodeId::new(1).expect("numbers start at 1") },
-            words,
-        }
-    }
-
-    /// The configuration that an action records, if any.
-    #[must_use]
-    pub fn of(action: &Action) -> Option<Self> {
-        let Action::StartProgram { words, .. } = action else {
-            return None;
-        };
-        let [name, endpoints, time, timeout, credentials @ ..] = &words[..] else {
-            return None;
-        };
-        if name != NAME || endpoints.split(',').count() > usize::from(MAX_NODES) {
-            return None;
-        }
-        let login = match credentials {
-            [] => None,
-            [user, password] => Some(AuthenticateRequest {
-                name: user.clone(),
-                password: password.clone(),
-            }),
-            _ => return None,
-        };
-        Some(Self {
-            endpoints: endpoints
-                .split(',')
-                .map(NodeId::parse)
-                .collect::<Option<_>>()?,
-            keepalive_time_us: time.parse().ok()?,
-            keepalive_timeout_us: timeout.parse().ok()?,
-            login,
-        })
+    /// Checks the number of endpoints.
+    ///
+    /// # Errors
+    /// There are none, or more than a cluster can have.
+    pub fn check(&self) -> Result<(), ActionError> {
+        let is_valid = (1..=usize::from(MAX_NODES)).contains(&self.endpoints.len());
+        ensure_valid(is_valid, "the number of endpoints", "1 to 15")
     }
 }

@@ -104,7 +104,7 @@ impl<S: Parts<Clients: Clone, Program: Clone, Heard: Clone, ClientMessage: Clone
 impl<S: Parts> Environment<S> {
     /// The environment at the start of a run.
     pub fn new(setup: &Setup, seed: u64, clients: S::Clients) -> Self {
-        let nodes = NodeId::first(setup.system_kind().max_nodes()).map(|node| NodeEnv {
+        let nodes = NodeId::first(setup.system.max_nodes()).map(|node| NodeEnv {
             incarnation: 0,
             cluster_id: 0,
             disk: Disk::new(setup.disk.sync, seed, node),

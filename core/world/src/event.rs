@@ -176,7 +176,6 @@ impl Event {
     }
 
     /// What was recorded beside the event.
-    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn notes(&self) -> &[Note] {
@@ -184,7 +183,6 @@ impl Event {
     }
 
     /// The messages that were made with this event, and that leave once their sender's disk has synced.
-    #[doc(hidden)]
     pub fn waiting_messages(&self) -> impl Iterator<Item = RaftMessage> {
         self.notes().iter().filter_map(|note| match note {
             Note::Waiting(message) => Some(*message),
@@ -193,21 +191,18 @@ impl Event {
     }
 
     /// Whether this event begins an action or a step of the world. An action can come only before such an event.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_first_of_step(&self) -> bool {
         self.annotation.marks().is_first
     }
 
     /// The node whose Raft step begins with this event.
-    #[doc(hidden)]
     #[must_use]
     pub fn begins_raft_step(&self) -> Option<NodeId> {
         self.annotation.marks().begins_step_of
     }
 
     /// Whether a Raft step ends with this event.
-    #[doc(hidden)]
     #[must_use]
     pub fn ends_raft_step(&self) -> bool {
         self.annotation.marks().ends_step

@@ -30,6 +30,7 @@
 //! - `network/`: links, messages in flight and their delivery;
 //! - `clients/`: the programs of users, and the workload;
 //! - `faults/`: the user's actions on nodes and the network;
+//! - [`orders`]: what a user can tell the paper's Raft;
 //! - [`raft_log`]: the log that etcd and Consul share, on a disk that syncs late;
 //! - [`promises`]: what systems promise, and the verdict on each promise.
 //!
@@ -42,9 +43,7 @@
 mod action;
 mod action_error;
 mod annotation;
-mod by_system_id;
 mod clients;
-mod deprecated;
 mod dial;
 mod environment;
 mod event;
@@ -58,25 +57,24 @@ mod new_cluster;
 mod node_event;
 mod nodes;
 mod note;
+pub mod orders;
 mod packet;
 pub mod promises;
 mod queue;
 pub mod raft_log;
 mod raft_message;
 mod random;
-mod reseed;
 mod run;
 mod service;
 mod setup;
 mod simulation;
 mod system;
-mod system_id;
 mod system_kind;
 mod timeout_range;
 
 pub use action::{
     Action, ClockChange, DiskChange, LinkChange, MAX_GROUPS_PER_PARTITION, MAX_WORDS, MessageFault,
-    ORDER_PROGRAM, share_group,
+    founded_cluster, share_group,
 };
 pub use action_error::{ActionError, ensure, ensure_valid};
 pub use clients::{
@@ -90,7 +88,7 @@ pub use ids::{EventId, Slot};
 pub use key_stores::{EntryIndexes, keys_changed};
 pub use measurements::Measurements;
 pub use milestone::Milestone;
-pub use new_cluster::{NewCluster, founded_cluster};
+pub use new_cluster::NewCluster;
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub use nodes::{
     Deadlines, LazyContents, ListsDeadlines, Node, NodeClock, NodeHost, ShownContents, report_start,
@@ -98,7 +96,6 @@ pub use nodes::{
 pub use note::{Note, PeerProgress, ProgressState, Ruling};
 pub use packet::{MessageKind, Packet, RaftMessage};
 pub use raft_message::{LEASE_REQUEST, LEASE_RESPONSE, notes_of_outgoing};
-pub use reseed::Reseed;
 pub use run::Simulation;
 pub use service::{Service, ServiceMessage, Staleness};
 pub use setup::{
@@ -107,7 +104,6 @@ pub use setup::{
 };
 pub use simulation::{ProgramHandler, System, World};
 pub use system::{KeyAccess, Message, Parts, SystemInfo};
-pub use system_id::SystemId;
 pub use system_kind::SystemKind;
 pub use timeout_range::TimeoutRange;
 

@@ -129,7 +129,6 @@ pub struct PeerProgress {
 
 impl PeerProgress {
     /// The progress as a system reads it from the raft crate.
-    #[doc(hidden)]
     #[must_use]
     pub fn new(peer: NodeId, state: ProgressState, next_index: u64, match_index: u64) -> Self {
         let narrow = |index: u64| u32::try_from(index).unwrap_or(u32::MAX);

@@ -18,6 +18,7 @@ pub enum Service {
 }
 
 impl Service {
+    /// All variants, in the order in which they are shown.
     pub const ALL: [Self; 4] = [Self::LinKv, Self::SeqKv, Self::LwwKv, Self::LinTso];
 
     /// The address at which programs reach the service.
@@ -32,7 +33,6 @@ impl Service {
     }
 
     /// The service with this name.
-    #[doc(hidden)]
     pub fn by_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|known| known.name() == name)
     }

@@ -8,7 +8,6 @@ pub use glassraft_base::MAX_NODES;
 use glassraft_base::json::{name_or_object, object};
 use glassraft_base::{Behaviour, BrokenRule, MAX_TIME_US, Micros, NodeOptions};
 
-use super::system_id::SystemId;
 use super::system_kind::SystemKind;
 
 /// The longest duration in a setup: one hour.
@@ -131,17 +130,15 @@ impl Default for DiskSetup {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, from = "SavedSetup", into = "SavedSetup")]
 pub struct Setup {
-    /// The system that runs on the nodes, as far as a [`SystemId`] can say. Prefer [`Self::system_kind`], which also
-    /// tells the paper's Raft from etcd.
-    pub system: SystemId,
+    /// The system that runs on the nodes.
+    pub system: SystemKind,
     /// The number of nodes in the initial cluster, all of them voters: 1 to 15, or 25 for programs of students.
     pub nodes: u8,
     /// The network between the nodes.
     pub network: NetworkSetup,
     /// The disk of each node.
     pub disk: DiskSetup,
-    /// The options of each node. If you replace them in a setup of the paper's Raft, call [`Self::with_system`]
-    /// afterwards.
+    /// The options of each node.
     pub options: NodeOptions,
     /// How the simulation behaves. Files and links say it beside the setup.
     pub behaviour: Behaviour,
@@ -150,7 +147,7 @@ pub struct Setup {
 impl Default for Setup {
     fn default() -> Self {
         Self {
-            system: SystemId::Etcd,
+            system: SystemKind::Etcd,
             nodes: 5,
             network: NetworkSetup::default(),
             disk: DiskSetup::default(),
@@ -192,7 +189,7 @@ impl Default for SavedSetup {
 impl From<Setup> for SavedSetup {
     fn from(setup: Setup) -> Self {
         Self {
-            system: setup.system_kind(),
+            system: setup.system,
             nodes: setup.nodes,
             network: setup.network,
             disk: setup.disk,
@@ -203,14 +200,14 @@ impl From<Setup> for SavedSetup {
 
 impl From<SavedSetup> for Setup {
     fn from(saved: SavedSetup) -> Self {
-        let setup = Self {
+        Self {
+            system: saved.system,
             nodes: saved.nodes,
             network: saved.network,
             disk: saved.disk,
             options: saved.options,
             ..Self::default()
-        };
-        setup.with_system(saved.system)
+        }
     }
 }
 
@@ -243,33 +240,16 @@ impl Setup {
     /// time limits are many seconds long, and some of their elections fail on a slow network.
     #[must_use]
     pub fn of_system(system: SystemKind) -> Self {
-        let mut setup = Self::default().with_system(system);
+        let mut setup = Self {
+            system,
+            ..Self::default()
+        };
         if !matches!(system, SystemKind::Etcd | SystemKind::Raft) {
             setup.nodes = 3;
             setup.network.latency.min_us = 1_000;
             setup.network.latency.max_us = 3_000;
         }
         setup
-    }
-
-    /// The default setup of a system, like [`Self::of_system`], but for a [`SystemId`].
-    #[must_use]
-    pub fn of(system: SystemId) -> Self {
-        Self::of_system(system.into())
-    }
-
-    /// The system that runs on the nodes.
-    #[must_use]
-    #[inline]
-    pub fn system_kind(&self) -> SystemKind {
-        self.system.kind_with(self.options.broken_rules)
-    }
-
-    /// Returns the setup with another system.
-    #[must_use]
-    pub fn with_system(mut self, system: SystemKind) -> Self {
-        (self.system, self.options.broken_rules) = system.id_with(self.options.broken_rules);
-        self
     }
 
     /// Checks every field.
@@ -282,10 +262,10 @@ impl Setup {
         let is_fraction = |ppm: u32| ppm <= 1_000_000;
         check_fields([
             (
-                (1..=self.system_kind().max_nodes()).contains(&self.nodes),
+                (1..=self.system.max_nodes()).contains(&self.nodes),
                 "nodes",
                 self.nodes.into(),
-                if self.system == SystemId::Maelstrom {
+                if self.system == SystemKind::Maelstrom {
                     "1 to 25"
                 } else {
                     "1 to 15"

@@ -7,12 +7,10 @@ use std::rc::Rc;
 use glassraft_base::{Clock, Micros, NodeId, RequestId, invariant};
 
 use super::action_error::ensure;
-use super::dial::Dial;
 use super::environment::Environment;
 use super::nodes::{Node, NodeHost};
 use super::queue::ScheduledEvent;
 use super::random::next_seed;
-use super::reseed::Reseed;
 use super::{
     Action, ActionError, Event, EventKind, Measurements, Parts, PeerProgress, Setup, SetupError,
     Simulation,
@@ -242,10 +240,10 @@ impl<S: System> World<S> {
     }
 
     /// Gives the network and the disks other random numbers, and lets `at_node` pass the new seed to each node.
-    pub fn reseed(&mut self, order: Reseed, at_node: fn(&mut S::Node, u64, &mut NodeHost<'_, S>)) {
-        self.seed = next_seed(self.seed, order.0);
+    pub fn reseed(&mut self, number: u32, at_node: fn(&mut S::Node, u64, &mut NodeHost<'_, S>)) {
+        self.seed = next_seed(self.seed, number);
         self.environment.network.links.reseed(self.seed);
-        for node in NodeId::first(self.setup.system_kind().max_nodes()) {
+        for node in NodeId::first(self.setup.system.max_nodes()) {
             self.environment.node(node).disk.reseed(self.seed, node);
             if let Some(member) = self.members.get_mut(node.index()) {
                 at_node(member, self.seed, &mut self.environment.host(node));
@@ -391,10 +389,6 @@ impl<S: System> Simulation for World<S> {
                 workload.check()
             }
             Action::Wipe { node } => self.check_wipe(*node),
-            Action::StartProgram { .. } if action.is_order() => S::check(self, action),
-            Action::StartProgram { .. } if !self.has_programs() && Dial::of(action).is_some() => {
-                S::check(self, action)
-            }
             Action::StartProgram { node, words } => self.check_start_program(*node, words),
             Action::Program { program, .. } if self.has_programs() => self.check_program(*program),
             _ => S::check(self, action),

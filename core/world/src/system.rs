@@ -134,7 +134,6 @@ pub struct SystemInfo {
     /// What `help` says about the system's client programs, with examples.
     pub help: &'static str,
     /// What a command does, for the checks.
-    #[doc(hidden)]
     pub operation: ParseOperation,
     /// The value in the response to a read; `None` if there is no such key.
     pub value: fn(&str) -> Option<String>,

@@ -71,7 +71,6 @@ impl SystemKind {
     }
 
     /// Whether the system is Redis, ZooKeeper or Consul, with which etcd is compared.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_alternative(self) -> bool {
         matches!(self, Self::Redis | Self::ZooKeeper | Self::Consul)
@@ -94,13 +93,11 @@ impl SystemKind {
     }
 
     /// The label of the system's message with this index, below 31 ([`Packet::label`]).
-    #[doc(hidden)]
     pub const fn message_label(self, index: u8) -> u8 {
         (self as u8) << LABEL_BITS | (index + 1)
     }
 
     /// The label of the message with this name. In a constant, a name that is missing in `names` does not compile.
-    #[doc(hidden)]
     pub const fn label_of(self, name: &str, names: &[&str]) -> u8 {
         let mut index = 0;
         while !is_same(name.as_bytes(), names[index as usize].as_bytes()) {
@@ -110,7 +107,6 @@ impl SystemKind {
     }
 
     /// The number of the system and the index of its message, from a label.
-    #[doc(hidden)]
     pub fn of_message_label(label: u8) -> Option<(u8, usize)> {
         let index = (label & ((1 << LABEL_BITS) - 1)).checked_sub(1)?;
         Some((label >> LABEL_BITS, index.into()))

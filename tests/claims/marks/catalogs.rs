@@ -110,7 +110,7 @@ fn check_value(
     check_source(element, key, rendered, node)?;
     let runs = node.role().is_some() && node.has_catalog();
     let holders = frame.nodes.iter().filter(|other| other.has_catalog());
-    let newest_node = match rendered.run.setup().system_kind() {
+    let newest_node = match rendered.run.setup().system {
         // The primary with the highest epoch overwrites all others.
         SystemKind::Redis => holders.clone().max_by_key(|other| {
             let is_primary = other.role() == Some(Role::Leader);
@@ -133,7 +133,7 @@ fn check_value(
         .as_ref()
         .and(attribute(element, "data-source").parse().ok());
     let is_newest = Some(own) == newest;
-    let is_ahead = rendered.run.setup().system_kind() != SystemKind::Redis
+    let is_ahead = rendered.run.setup().system != SystemKind::Redis
         && own_entry > newest_node.map(|other| other.applied_index());
     let is_old = node.has_catalog() && !is_ahead && !is_newest;
     ensure(has_class(element, "old") == is_old, || {
@@ -219,7 +219,7 @@ fn check_source(
         .iter()
         .all(|mark| *mark == format!("#{index}"));
     // A server of ZooKeeper applies its whole log when it starts.
-    let last = if rendered.run.setup().system_kind() == SystemKind::ZooKeeper {
+    let last = if rendered.run.setup().system == SystemKind::ZooKeeper {
         node.last_index()
     } else {
         node.applied_index()

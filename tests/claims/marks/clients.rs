@@ -3,7 +3,7 @@
 use glassraft_base::etcd_api::{Error, Response};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Asked, Exchange, NodeFrame, Told};
-use glassraft_world::{ClientMove, EventId, EventKind, SystemKind};
+use glassraft_world::{EventId, EventKind, ProgramEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{after_key, ensure, has_class, is_part_of, node_in, texts};
@@ -46,8 +46,10 @@ fn last_arrival_from(rendered: &Rendered<'_>, node: &NodeFrame) -> Option<NodeId
         .filter_map(|id| rendered.run.trace().get(EventId(id)));
     events.find_map(|earlier| match &earlier.kind {
         EventKind::Program {
-            node: at, event, ..
-        } if *at == node.node => Some(ClientMove::of(event)?.from),
+            node: at,
+            event: ProgramEvent::Moved(moved),
+            ..
+        } if *at == node.node => Some(moved.from),
         _ => None,
     })
 }
@@ -106,7 +108,7 @@ fn check_box(
     let verb = name.split_once(' ').map(|(_, verb)| verb);
     let is_so = match (verb, says.split(", not ").next().unwrap_or_default()) {
         // Programs of other systems than etcd have connections of their own.
-        _ if rendered.view.setup.system_kind() != SystemKind::Etcd => true,
+        _ if rendered.view.setup.system != SystemKind::Etcd => true,
         (None, "waiting …") => waits == 1,
         (None, says) if says.ends_with(" pending") => says == format!("{waits} pending"),
         (None, "✓ OK") => waits == 0 && matches!(response, Some((Ok(_), _))),
@@ -168,7 +170,7 @@ fn check_mark(
     let waiting = [open(rendered, node, true), open(rendered, node, false)];
     let is_so = |requests: &usize| match count.as_str() {
         // Programs of other systems than etcd have connections of their own.
-        _ if rendered.view.setup.system_kind() != SystemKind::Etcd => true,
+        _ if rendered.view.setup.system != SystemKind::Etcd => true,
         "" => true,
         "?" => *requests == 1,
         "99+" => *requests > 99,

@@ -137,7 +137,7 @@ fn check_copies(
     leader: &NodeFrame,
 ) -> Result<(), String> {
     let index = attribute(front, "data-counted").parse().unwrap_or(0);
-    let system = rendered.view.setup.system_kind();
+    let system = rendered.view.setup.system;
     let entry = leader.entry(index).ok_or("it counts no entry of its log")?;
     let title = texts(front, ".name").join(" ");
     let subject = Subject::of_entry(entry);

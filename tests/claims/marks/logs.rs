@@ -34,7 +34,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         }
         check_applied(column, &cells, node, &rows)?;
         let labels = texts(column, ".kept");
-        check_disk(&labels, node, rendered.view.setup.system_kind())
+        check_disk(&labels, node, rendered.view.setup.system)
             .map_err(|error| format!("the disk of {}: {error}", node.node))?;
     }
     Ok(())
@@ -166,7 +166,7 @@ fn check_entry(
         format!("it has not the colour of term {term}")
     })?;
     for shown in texts(cell, ".term") {
-        let letter = if rendered.view.setup.system_kind() == SystemKind::ZooKeeper {
+        let letter = if rendered.view.setup.system == SystemKind::ZooKeeper {
             'e'
         } else {
             't'

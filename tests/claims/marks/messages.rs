@@ -170,7 +170,7 @@ pub(super) fn says(label: &str, id: EventId, packet: &Packet, rendered: &Rendere
         ..
     } = *packet;
     let is = |forms: &[&str]| forms.contains(&label);
-    let is_paper = rendered.view.setup.system_kind() == SystemKind::Raft;
+    let is_paper = rendered.view.setup.system == SystemKind::Raft;
     match kind {
         _ if label.is_empty() => true,
         _ if reject && is(&["✕ no", "✕ rejected"]) => true,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_base::Role;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Action, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, texts};
@@ -220,7 +220,7 @@ pub(super) fn known_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> u64 {
         .rfind(is_crash)
         .and_then(|id| rendered.run.frame_after(id).ok());
     let at_crash = before.map_or(0, |then| then.nodes[node.node.index()].commit);
-    if rendered.view.setup.system_kind() == SystemKind::Redis {
+    if rendered.view.setup.system == SystemKind::Redis {
         // A server has executed every entry that it holds, even if a longer history once had another entry at that index.
         return node.last_index().min(at_crash);
     }
@@ -243,7 +243,7 @@ fn is_new_disk(event: &Event) -> bool {
     let EventKind::Acted { action, .. } = &event.kind else {
         return false;
     };
-    matches!(**action, Action::Wipe { .. }) || NewCluster::of(action).is_some()
+    matches!(**action, Action::Wipe { .. } | Action::NewCluster { .. })
 }
 
 /// A node as it was when its commit index was highest on its last disk, which may have been before a crash.
@@ -295,7 +295,7 @@ fn check_spoken(
         return wrong("the role");
     }
     // Redis commits nothing.
-    let is_redis = rendered.run.setup().system_kind() == SystemKind::Redis;
+    let is_redis = rendered.run.setup().system == SystemKind::Redis;
     let count = node.log.len();
     let last_committed = known_commit(rendered, node).min(node.last_index());
     let committed = (last_committed + 1).saturating_sub(node.first_index);

@@ -49,7 +49,7 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
         }),
         ["voted", "for", "itself"] => node.vote == Some(node.node),
         // A server of ZooKeeper passes on the best vote that it has heard of, whatever has become of that candidate.
-        ["voted", "for", name] if !rendered.view.setup.system_kind().has_raft_log() => {
+        ["voted", "for", name] if !rendered.view.setup.system.has_raft_log() => {
             node.role() == Some(Role::Candidate) && node.vote == NodeId::parse(name)
         }
         ["voted", "for", name] => node.vote == NodeId::parse(name),

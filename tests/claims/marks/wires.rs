@@ -293,7 +293,7 @@ fn check_nothing_is_covered(
 /// A message that will change something at its receiver is drawn, unless an arrow on the same wire says the same.
 fn check_no_news_is_missing(drawn: &[EventId], rendered: &Rendered<'_>) -> Result<(), String> {
     let frame = rendered.frame;
-    let system = rendered.view.setup.system_kind();
+    let system = rendered.view.setup.system;
     let may_be_left_out = |flight: &InFlightMessage, news: News| {
         let packet = flight.packet;
         let is_repeated = frame.in_flight.iter().any(|other| {

@@ -1,8 +1,8 @@
 //! What is said about a step in which a node has come to a changed rule.
 
 use glassraft_base::Role;
-use glassraft_raft::RuleChange;
 use glassraft_world::MessageKind as Kind;
+use glassraft_world::orders::RuleChange;
 
 use crate::claims::message::{Message, messages, plain};
 use crate::words::rules::{Note, Reasoning, Rule};

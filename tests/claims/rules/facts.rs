@@ -6,8 +6,9 @@ use std::fmt;
 use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::{BrokenRule, Configuration, HaltReason, Micros, NodeId, Role, TimerKind};
 use glassraft_lessons::paper::queries;
-use glassraft_raft::{PaperRule, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::{Frame, NodeFrame, RaftStep, Run};
+use glassraft_world::orders::PaperRule;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
@@ -110,7 +111,7 @@ impl<'a> Facts<'a> {
             };
             if is_awaited && u64::from(packet.term) >= was.term {
                 // In the paper, a refusal changes nothing.
-                let is_final = run.setup().system_kind() != SystemKind::Raft || !packet.reject;
+                let is_final = run.setup().system != SystemKind::Raft || !packet.reject;
                 if is_final {
                     round.entry(packet.from).or_insert(!packet.reject);
                 }
@@ -186,7 +187,7 @@ impl<'a> Facts<'a> {
     }
 
     pub(super) fn is_paper(&self) -> bool {
-        self.run.setup().system_kind() == SystemKind::Raft
+        self.run.setup().system == SystemKind::Raft
     }
 
     pub(super) fn settings(&self) -> Settings {
@@ -465,7 +466,7 @@ impl<'a> Facts<'a> {
 
     pub(super) fn is_waking(&self) -> bool {
         let woke_at = self.history.woke_at.get(&self.node);
-        self.run.setup().system_kind() == SystemKind::Consul
+        self.run.setup().system == SystemKind::Consul
             && woke_at.is_some_and(|at| self.frames[1].at <= at + WAKING_US)
     }
 

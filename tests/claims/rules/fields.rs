@@ -18,7 +18,7 @@ pub(super) fn judge(facts: &Facts<'_>) -> Vec<String> {
     };
     let mut errors = Vec::new();
     for message in facts.sent.iter().filter(is_own).chain(facts.waiting) {
-        let Some(shown) = of(facts.run.setup().system_kind(), message) else {
+        let Some(shown) = of(facts.run.setup().system, message) else {
             continue;
         };
         let names: Vec<&str> = shown.fields.iter().map(|field| field.name).collect();

@@ -32,9 +32,10 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::Highlight;
 use glassraft_lessons::harm::Comparison;
 use glassraft_lessons::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_sample::sample_with;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;

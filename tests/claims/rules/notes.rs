@@ -40,7 +40,7 @@ const DEPARTURES: &[Claim] = &[
         f.refuses() && f.is.vote.is_none()
     }),
     (&["raft_rules/note-timer-reset()"], |f, _| {
-        f.refuses() && f.is.term > f.was.term && f.run.setup().system_kind() == SystemKind::Etcd
+        f.refuses() && f.is.term > f.was.term && f.run.setup().system == SystemKind::Etcd
     }),
     (&["raft_rules/note-defeat()"], |f, _| {
         f.says_no() && f.has_role(Role::Follower)

@@ -27,8 +27,7 @@ pub(super) fn soaked(system: SystemKind, seed: u64, broken: Option<BrokenRule>) 
     let options = SoakOptions {
         broken_rules: broken.into_iter().collect(),
         ..SoakOptions::of_system(system, EVENTS)
-    }
-    .with_system(system);
+    };
     Run::replay(&soak(seed, options).recording).expect("a recorded run can be played")
 }
 

@@ -60,16 +60,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             moment.action().is_some_and(|action| {
                 action.node() == args.node(0)
-                    && matches!(NewCluster::of(action), Some(NewCluster::Forced { .. }))
+                    && matches!(
+                        action,
+                        Action::NewCluster {
+                            cluster: NewCluster::Forced { .. },
+                            ..
+                        }
+                    )
             })
         },
     },
     Claim {
         says: &["actions/new-cluster(node, members)"],
         holds: |moment, args| {
-            let order = moment.action().and_then(NewCluster::of);
             moment.node(args.node(0)).revision == 1
-                && matches!(order, Some(NewCluster::Empty { members, .. }) if members == args.nodes(1))
+                && matches!(moment.action(), Some(Action::NewCluster { cluster: NewCluster::Empty { members, .. }, .. }) if *members == args.nodes(1))
         },
     },
     Claim {
@@ -90,23 +95,26 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["timing/all-default()"],
         holds: |moment, _| {
-            moment
-                .action()
-                .and_then(TimeoutRange::of)
-                .is_some_and(|order| (order.node, order.range) == (None, None))
+            matches!(
+                moment.action(),
+                Some(Action::TimeoutRange(TimeoutRange {
+                    node: None,
+                    range: None
+                }))
+            )
         },
     },
     Claim {
         says: &["timing/one-random(node, min, max)"],
         holds: |moment, args| {
-            let order = moment.action().and_then(TimeoutRange::of);
-            order
-                .and_then(|it| it.node.zip(it.range))
-                .is_some_and(|(node, range)| {
-                    node == args.node(0)
-                        && is_time(args.text(1), range.min_us)
-                        && is_time(args.text(2), range.max_us)
-                })
+            let Some(Action::TimeoutRange(order)) = moment.action() else {
+                return false;
+            };
+            order.node.zip(order.range).is_some_and(|(node, range)| {
+                node == args.node(0)
+                    && is_time(args.text(1), range.min_us)
+                    && is_time(args.text(2), range.max_us)
+            })
         },
     },
     Claim {

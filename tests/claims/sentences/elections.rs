@@ -1,8 +1,8 @@
 //! Elections.
 
 use glassraft_base::{NodeId, Role, TimerKind};
-use glassraft_raft::RuleChange;
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet};
 

@@ -461,7 +461,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["outcomes/under-way(entry)"],
         holds: |moment, _| {
             let frame = &moment.after;
-            let may_be_held = moment.run.setup().system_kind() == SystemKind::Consul
+            let may_be_held = moment.run.setup().system == SystemKind::Consul
                 && frame
                     .nodes
                     .iter()

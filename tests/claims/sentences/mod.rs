@@ -107,7 +107,7 @@ fn claims_of<'t>(
 /// # Errors
 /// A message is not true, or has no claim.
 pub(super) fn check(marked: &str, moment: &Moment<'_>) -> Result<Vec<&'static str>, String> {
-    let system = moment.run.setup().system_kind();
+    let system = moment.run.setup().system;
     let mut made = Vec::new();
     for message in messages(marked) {
         let Message { id, text, .. } = &message;

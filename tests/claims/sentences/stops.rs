@@ -187,7 +187,7 @@ fn is_known(moment: &Moment<'_>, voter: NodeId, entry: &LogEntry) -> bool {
         return leader.synced >= entry.index();
     }
     // Consul puts replies aside after a pause, and forgets them when a connection closes.
-    let is_dropped = moment.run.setup().system_kind() == SystemKind::Consul
+    let is_dropped = moment.run.setup().system == SystemKind::Consul
         && arrival(moment).is_none_or(|reply| reply.from != voter)
         && moment
             .after

@@ -158,7 +158,7 @@ fn message(
     }
     let is_coloured = match packet.kind {
         _ if packet.reject => has_class(arrow, "no"),
-        _ if diagram.run.setup().system_kind().is_heartbeat(packet) => has_class(arrow, "beat"),
+        _ if diagram.run.setup().system.is_heartbeat(packet) => has_class(arrow, "beat"),
         MessageKind::VoteRequest | MessageKind::PreVoteRequest => has_class(arrow, "vote"),
         MessageKind::Append | MessageKind::Snapshot => has_class(arrow, "entries"),
         MessageKind::VoteResponse | MessageKind::AppendResponse => has_class(arrow, "yes"),

@@ -3,9 +3,9 @@
 use glassraft_base::Role;
 use glassraft_console::BlockingConsole;
 use glassraft_logs::Table;
-use glassraft_raft::Setting;
 use glassraft_run::NodeFrame;
 use glassraft_share::TableStart;
+use glassraft_world::orders::Setting;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Setup, SystemKind};
 

@@ -2,8 +2,8 @@
 
 use glassraft_diagnosis::Verdict;
 use glassraft_lessons::harm::{Harm, Script};
-use glassraft_raft::RuleChange;
 use glassraft_run::Run;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{EventId, EventKind, NodeEvent};
 
 use super::dialect::Dialect;

@@ -1,6 +1,6 @@
 //! The changes that violate a property, but whose shortest runs are not diagnosed.
 
-use glassraft_raft::RuleChange::{self, *};
+use glassraft_world::orders::RuleChange::{self, *};
 
 /// The changes that leave no departure in the trace, each group with its reason.
 pub(crate) const UNSEEN: &[(&str, &[RuleChange])] = &[

@@ -13,8 +13,8 @@ use glassraft_console::BlockingConsole;
 use glassraft_lessons::harm::{Harm, Script};
 use glassraft_lessons::scene::{Beat, Story};
 use glassraft_logs::{Answers, Possibility, Table};
-use glassraft_raft::{Order, RuleChange, Setting};
 use glassraft_run::Run;
+use glassraft_world::orders::{Order, RuleChange, Setting};
 use glassraft_world::{EventId, Setup, SystemKind};
 
 /// A script that nodes have played after the history of its table.

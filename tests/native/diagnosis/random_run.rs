@@ -1,9 +1,9 @@
 //! Random runs of correct nodes, with every fault that Figures 2 and 13 tolerate.
 
 use glassraft_base::NodeId;
-use glassraft_raft::{Order, Setting};
 use glassraft_run::{Frame, Run};
 use glassraft_tests::chaos::{Dice, random_fault};
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Action, DiskChange, Setup, SystemKind};
 
 const ACTIONS: usize = 240;

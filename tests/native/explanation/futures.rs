@@ -6,7 +6,7 @@ use glassraft_experiments::Sample;
 use glassraft_explanation::story::Stories;
 use glassraft_futures::{Futures, FuturesQuestion, Group, Outcome, Safety, tally};
 use glassraft_run::Run;
-use glassraft_share::{RunStart, link};
+use glassraft_share::{Start, link};
 use glassraft_tests::{Lab, n};
 use glassraft_world::{Action, Setup, SystemKind};
 
@@ -23,7 +23,7 @@ fn cluster(system: SystemKind, nodes: u8, seed: u64) -> Lab {
 }
 
 fn write(lab: &mut Lab, node: u8) {
-    let is_etcd = lab.run.setup().system_kind() == SystemKind::Etcd;
+    let is_etcd = lab.run.setup().system == SystemKind::Etcd;
     let typed = if is_etcd {
         "etcdctl put x dune"
     } else {
@@ -70,12 +70,12 @@ fn through_link(run: &Run, actions: Vec<Action>) -> Run {
     let recorded = |action| glassraft_run::RecordedAction { step, at, action };
     recording.actions.extend(actions.into_iter().map(recorded));
     let fragment = link::encode(&recording).expect("it is short");
-    let default = RunStart {
+    let default = Start {
         system: SystemKind::Etcd,
         nodes: 3,
         seed: 0,
     };
-    let decoded = link::decode_with(&fragment, default).expect("it is a link");
+    let decoded = link::decode(&fragment, default).expect("it is a link");
     Run::replay(&decoded).expect("it has happened")
 }
 

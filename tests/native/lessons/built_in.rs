@@ -216,7 +216,7 @@ fn systems_beside_each_other_have_the_same_network_and_disks() {
     let shared = Setup::default();
     for system in [SystemKind::Etcd, SystemKind::Redis] {
         let found = setup(system, "etcd, Redis");
-        assert_eq!((found.system_kind(), found.nodes), (system, 3));
+        assert_eq!((found.system, found.nodes), (system, 3));
         assert_eq!(
             (found.network, found.disk),
             (shared.network.clone(), shared.disk.clone())

@@ -6,9 +6,9 @@ use std::{env, fs};
 use glassraft_console::BlockingConsole;
 use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource};
 use glassraft_logs::{Answers, Possibility, Table};
-use glassraft_raft::Setting;
 use glassraft_run::Run;
 use glassraft_share::{Position, TableStart, link};
+use glassraft_world::orders::Setting;
 use glassraft_world::{Setup, SystemKind};
 
 const PAGE: &str = include_str!("../../../docs/slides.md");
@@ -271,11 +271,7 @@ fn each_lesson_plays_on_the_papers_raft() {
         let scene = Scene::parse(source.text()).unwrap();
         let mut player = ScenePlayer::new(scene).unwrap();
         while !player.advance(|| false).unwrap() {}
-        assert_eq!(
-            player.run().setup().system_kind(),
-            SystemKind::Raft,
-            "{label}"
-        );
+        assert_eq!(player.run().setup().system, SystemKind::Raft, "{label}");
         // A step with a question pauses a second time, at its answer.
         let mut asks = player
             .steps()

@@ -4,11 +4,12 @@ use glassraft_console::current_table;
 use glassraft_lessons::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
 use glassraft_lessons::task::Task;
 use glassraft_logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
-use glassraft_raft::{RuleChange, Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
 use glassraft_sample::sample_size;
 use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
+use glassraft_world::orders::{RuleChange, Setting};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, Setup, SystemKind, Workload};
 

@@ -6,11 +6,12 @@ use glassraft_base::NodeId;
 use glassraft_lessons::scene::writer::{LessonWriter, manual_start};
 use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
 use glassraft_logs::{Answers, Effort, Possibility, Property, Row, Survival, Table};
-use glassraft_raft::{Order, Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
 use glassraft_sample::sample;
 use glassraft_share::TableStart;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Action, LinkChange};
 
 use super::table;

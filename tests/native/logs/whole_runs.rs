@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::{Configuration, NodeId};
 use glassraft_lessons::scene::replayed_answers;
 use glassraft_logs::{Answers, Cell, Effort, Fate, Possibility, Row, Table};
-use glassraft_raft::{LoadedNode, Order, Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
 use glassraft_sample::sample;
 use glassraft_share::TableStart;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::orders::{LoadedNode, Order, Setting};
 use glassraft_world::{Action, LinkChange};
 
 use super::entries;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_console::{BlockingConsole, complete, current_table};
 use glassraft_explanation::narration::Narrator;
 use glassraft_logs::Table;
-use glassraft_raft::{Order, PaperRule, RuleChange, RuleChanges, Setting};
+use glassraft_raft::{RuleChanges, load_order};
 use glassraft_run::check::RunObserver;
 use glassraft_run::soak::{SoakOptions, soak_with_changes};
 use glassraft_run::{Frame, RaftStepTracker, Run};
@@ -13,6 +13,7 @@ use glassraft_sample::sample_size;
 use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n, printed, trace};
+use glassraft_world::orders::{Order, PaperRule, RuleChange, Setting};
 use glassraft_world::promises::Promise;
 use glassraft_world::{Action, EventId, Setup, SystemKind, Workload};
 
@@ -246,7 +247,7 @@ fn disturb(seed: u64) -> bool {
     let mut dice = Dice::new(seed);
     let mut run = random_run(seed, &mut dice);
     let table = Table::random(seed, run.frame().nodes.len(), 8);
-    let load = Order::load(&table).expect("a random table is possible");
+    let load = load_order(&table).expect("a random table is possible");
     change_rules(&mut run, random_changes(&mut dice));
     let workload = Workload {
         clients: 2,
@@ -304,7 +305,7 @@ fn a_change_that_never_applies_changes_nothing() {
             let mut dice = Dice::new(seed);
             let mut run = random_run(seed, &mut dice);
             let table = Table::random(seed, run.frame().nodes.len(), 8);
-            let load = Order::load(&table).expect("a random table is possible");
+            let load = load_order(&table).expect("a random table is possible");
             for order in [Order::Set(setting(RuleChange::ReadAtLeader)), load] {
                 run.act(order.action()).expect("nothing has happened");
             }

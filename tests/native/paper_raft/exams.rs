@@ -2,10 +2,11 @@
 
 use glassraft_console::{BlockingConsole, current_table};
 use glassraft_logs::Table;
-use glassraft_raft::{Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
 use glassraft_share::TableStart;
 use glassraft_world::SystemKind;
+use glassraft_world::orders::Setting;
 
 fn start(table: Table) -> Run {
     let manual = Settings::default()

@@ -6,8 +6,9 @@ use glassraft_explore::{
 use glassraft_lessons::harm::{Harm, PlayedScript, Script};
 use glassraft_lessons::search::{around_known_run, question_about};
 use glassraft_logs::Table;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_sample::{is_full, sample, seed, shuffled};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 /// A question in which an empty text stands for no table, no change or no goal.

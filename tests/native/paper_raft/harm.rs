@@ -2,12 +2,13 @@
 
 use glassraft_lessons::harm::{Comparison, Harm, Script, conditions, has_task};
 use glassraft_lessons::search::question_about;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::check::RunObserver;
 use glassraft_sample::sample;
 use glassraft_share::TableStart;
 use glassraft_tests::hardships::{trials, worse_than};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 const RUNS: &str = include_str!("../../../core/teaching/lessons/src/harm/runs.txt");

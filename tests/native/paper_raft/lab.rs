@@ -2,11 +2,12 @@
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_logs::Table;
-use glassraft_raft::{Order, Request, Setting};
+use glassraft_raft::load_order;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_tests::Lab;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::orders::{Order, Request, Setting};
 use glassraft_world::promises::Promise;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Setup, SystemKind};
@@ -25,7 +26,7 @@ pub(crate) fn setup(nodes: usize) -> Setup {
 
 pub(crate) fn load(text: &str) -> Order {
     let table: Table = text.parse().expect("it is a table");
-    Order::load(&table).expect("nodes can start from it")
+    load_order(&table).expect("nodes can start from it")
 }
 
 pub(crate) fn from_table(text: &str, settings: &[Setting]) -> Lab {

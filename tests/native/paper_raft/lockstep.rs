@@ -1,10 +1,11 @@
 //! The real nodes take the same steps as the transcription of Figure 2. `whole_paper.rs` adds sections 6 to 8.
 
 use glassraft_logs::Table;
-use glassraft_raft::{Order, Request, Setting};
+use glassraft_raft::load_order;
 use glassraft_run::Run;
 use glassraft_sample::sample;
 use glassraft_tests::chaos::{Dice, random_fault};
+use glassraft_world::orders::{Order, Request, Setting};
 use glassraft_world::{Action, DiskChange, Workload};
 
 use super::lab::{assert_frame_matches_nodes, random_node, random_request, setup, violated};
@@ -83,7 +84,7 @@ fn compare(seed: u64, has_table: bool) -> u64 {
     let nodes = run.frame().nodes.len();
     let mut lockstep = Lockstep::new(&run, seed);
     if has_table {
-        let order = Order::load(&Table::random(seed, nodes, 10));
+        let order = load_order(&Table::random(seed, nodes, 10));
         run.act(order.expect("it is possible").action())
             .expect("nothing has happened");
         lockstep.catch_up(&run);
@@ -141,8 +142,8 @@ fn no_hand_made_message_panics_a_node() {
         let nodes = run.frame().nodes.len();
         let fast = Setting::FastBackUp(dice.roll(2) == 0);
         run.act(Order::Set(fast).action()).expect("it is valid");
-        let arbitrary = Order::load(&Table::arbitrary(seed, nodes, 8));
-        let order = arbitrary.or_else(|_| Order::load(&Table::random(seed, nodes, 8)));
+        let arbitrary = load_order(&Table::arbitrary(seed, nodes, 8));
+        let order = arbitrary.or_else(|_| load_order(&Table::random(seed, nodes, 8)));
         run.act(order.expect("a random table is possible").action())
             .expect("nothing has happened");
         for _ in 0..60 {

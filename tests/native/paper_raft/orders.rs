@@ -2,10 +2,12 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::Narrator;
-use glassraft_raft::{Order, Request, Setting, Settings};
+use glassraft_raft::Settings;
+use glassraft_run::text::stored_words;
 use glassraft_run::{Frame, Run};
 use glassraft_share::{Start, link};
 use glassraft_tests::{Lab, n, role, trace};
+use glassraft_world::orders::{Order, Request, Setting};
 use glassraft_world::promises::Promise;
 use glassraft_world::{Action, ActionError, EventId, EventKind, MessageKind, SystemKind};
 
@@ -288,7 +290,7 @@ fn nonsense_is_refused_with_a_reason() {
         let words = std::iter::once("raftctl").chain(line.split(' '));
         let node = n(node);
         let words = words.map(str::to_owned).collect();
-        let checked = run.check(&Action::StartProgram { node, words });
+        let checked = run.check(&stored_words::read(node, words));
         let error = checked.expect_err(line).to_string();
         assert!(error.contains(reason), "{line}: {error}");
     }
@@ -307,12 +309,10 @@ fn a_story_replays_through_its_link() {
     lab.run_for(SECOND);
     let link = link::encode(lab.run.recording()).expect("it is short");
     let recording = link::decode(&link, Start::default()).expect("it was just made");
+    assert_eq!(recording, *lab.run.recording());
     let mut replayed = Run::new(recording.setup, recording.seed).expect("the setup is valid");
     for recorded in recording.actions {
         replayed.advance(recorded.at);
-        if let Some(order) = Order::of(&recorded.action) {
-            assert_eq!(order.at(recorded.action.node()), recorded.action);
-        }
         replayed.act(recorded.action).expect("it was possible");
     }
     replayed.advance(lab.run.now());
@@ -341,17 +341,4 @@ fn an_idle_cluster_sends_only_heartbeats_and_takes_no_raft_step() {
         }
     }
     assert_eq!(heartbeats, 400);
-}
-
-#[test]
-fn last_applied_follows_a_commit_index_that_a_program_changes() {
-    for commit in [1, 3] {
-        let Order::Load(mut rows) = load("111 111 111; n1 commit 2") else {
-            panic!("a table is loaded");
-        };
-        rows[0].commit = commit;
-        assert_eq!(rows[0].last_applied(), commit);
-        let words = Order::Load(rows).to_string();
-        assert!(!words.contains("applied"), "{words}");
-    }
 }

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::NodeId;
 use glassraft_explore::{Bounds, Budget, Goal, Search, SearchProblem};
 use glassraft_logs::Table;
-use glassraft_raft::{Envelope, Input, NodeState, RuleChange, RuleChanges, Stepper};
+use glassraft_raft::{Envelope, Input, NodeState, RuleChanges, Stepper};
 use glassraft_sample::{is_full, report, sample, seed, shuffled};
 use glassraft_tests::plain_search::{Reactions, plain_search};
+use glassraft_world::orders::RuleChange;
 
 /// The rotations of at most three nodes and their mirror images, which are all their orders.
 fn renamings(nodes: u8) -> Vec<Vec<NodeId>> {

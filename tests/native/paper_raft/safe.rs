@@ -6,8 +6,9 @@ use std::{env, fs};
 
 use glassraft_explore::{Bounds, Budget, Ending, Search, SearchProblem, unseen, untimed};
 use glassraft_lessons::harm::{Harm, Searched};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_sample::{is_full, report, sample};
+use glassraft_world::orders::RuleChange;
 
 /// The bounds for two changes to Figure 2.
 const PAIRS: Bounds = Bounds {

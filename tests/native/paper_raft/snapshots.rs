@@ -1,9 +1,9 @@
 //! Snapshots (§7), and the rows of tables that go beyond Figure 2.
 
 use glassraft_base::Role;
-use glassraft_raft::{PaperRule, RuleChange};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n};
+use glassraft_world::orders::{PaperRule, RuleChange};
 use glassraft_world::{Action, DiskChange};
 
 use super::lab::{BY_HAND, from_table, terms, violated};

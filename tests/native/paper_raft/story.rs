@@ -1,6 +1,7 @@
 //! Short ways to give orders in the tests of sections 6 to 8.
 
 use glassraft_run::NodeFrame;
+use glassraft_run::text::stored_words;
 use glassraft_tests::{Lab, n, printed};
 use glassraft_world::Action;
 
@@ -9,10 +10,7 @@ use super::lab::{SECOND, setup};
 /// The action with the recorded words of an order. Links contain these words, so the tests pin them, too.
 pub(crate) fn order(node: u8, words: &str) -> Action {
     let line = format!("raftctl {words}");
-    Action::StartProgram {
-        node: n(node),
-        words: line.split(' ').map(str::to_owned).collect(),
-    }
+    stored_words::read(n(node), line.split(' ').map(str::to_owned).collect())
 }
 
 /// Gives a node the orders between semicolons, and waits for the messages of each.

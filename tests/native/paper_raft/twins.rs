@@ -7,8 +7,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId, Role, TimerKind};
-use glassraft_raft::{LoadedNode, Order, configuration_of};
+use glassraft_raft::configuration_of;
 use glassraft_run::{NodeFrame, NodeState, Run};
+use glassraft_world::orders::{LoadedNode, Order};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageFault, MessageKind, NodeEvent, Note, Packet, Ruling,
@@ -206,7 +207,7 @@ impl Lockstep {
         let node = event.node().index();
         let is_loading = event.cause().is_some() && event.cause() == run.frame().loaded_at();
         match &event.kind {
-            EventKind::Acted { action, .. } => match (Order::of(action), &**action) {
+            EventKind::Acted { action, .. } => match (action.order(), &**action) {
                 (Some(Order::Load(rows)), _) => self.load(run, &rows),
                 (Some(Order::Stand { .. }), _) | (_, Action::Campaign { .. }) => self.stand(node),
                 _ if let Some(wanted) = change(action) => {
@@ -345,7 +346,7 @@ impl Lockstep {
                 {
                     return self.messages[sent].clone();
                 }
-                if matches!(Order::of(action), Some(Order::Hand { .. })) && id.0 == cause.0 + 1 {
+                if matches!(action.order(), Some(Order::Hand { .. })) && id.0 == cause.0 + 1 {
                     let body = Body::RequestVote {
                         last_log_index: index(packet.index.into()),
                         last_log_term: packet.log_term.into(),
@@ -419,7 +420,7 @@ fn members(configuration: &Configuration) -> Members {
 }
 
 fn change(action: &Action) -> Option<Change> {
-    match Order::of(action)? {
+    match action.order()? {
         Order::Reconfigure(nodes) => Some(Change::Joint(servers(&nodes))),
         Order::AddMember(node) => Some(Change::Add(node.index())),
         Order::RemoveMember(node) => Some(Change::Remove(node.index())),

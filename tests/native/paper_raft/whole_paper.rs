@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, RequestId};
-use glassraft_raft::{Order, RaftContents, Request, Setting};
+use glassraft_raft::RaftContents;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_sample::sample;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::orders::{Order, Request, Setting};
 use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, EventKind, LinkChange, NodeEvent, Outcome,
     ProgramAction, ProgramEvent, Ruling, Workload,
@@ -202,7 +203,7 @@ impl Tally {
         for (_, event) in run.trace().since(EventId(0)) {
             rulings(event).for_each(|ruling| count(format!("{ruling:?}")));
             let name = match &event.kind {
-                EventKind::Acted { action, .. } => match Order::of(action) {
+                EventKind::Acted { action, .. } => match action.order() {
                     Some(Order::AddMember(_)) => "added",
                     Some(Order::RemoveMember(_)) => "removed",
                     _ => continue,
@@ -364,7 +365,11 @@ fn no_hand_made_snapshot_panics_a_node() {
                     term,
                     last_log_index,
                     last_log_term,
-                } => Request::install_snapshot(term, last_log_index, last_log_term),
+                } => Request::InstallSnapshot {
+                    term,
+                    last_included_index: last_log_index,
+                    last_included_term: last_log_term,
+                },
                 append => append,
             };
             taken += u32::from(

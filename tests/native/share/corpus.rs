@@ -19,7 +19,6 @@ use glassraft_run::{BranchUpdate, Branches, Recording, Run, SavedBranches, Trace
 use glassraft_sample::sample_size;
 use glassraft_share::{Scenario, Start, TableStart, scenario, session};
 use glassraft_tests::{Lab, forge, n, printed, recordings, trace_hash};
-use glassraft_world::SystemId;
 use glassraft_world::{LatencyShape, Setup, SystemKind};
 use serde_json::Value;
 
@@ -297,10 +296,10 @@ fn an_old_link_gives_the_trace_that_it_gave() {
 fn a_short_link_shows_what_it_showed() {
     let runs = sample_size(4, 20);
     for system in [
-        SystemId::Etcd,
-        SystemId::Redis,
-        SystemId::ZooKeeper,
-        SystemId::Consul,
+        SystemKind::Etcd,
+        SystemKind::Redis,
+        SystemKind::ZooKeeper,
+        SystemKind::Consul,
     ] {
         for seed in 0..runs {
             let start = Start {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::Role;
 use glassraft_lessons::scene::Scene;
-use glassraft_run::check::{RunObserver, classify};
+use glassraft_run::check::RunObserver;
 use glassraft_run::soak::{
     FaultPlan, PlanOptions, SoakOptions, check_recovery, shrink, soak as soak_system,
 };
@@ -90,7 +90,7 @@ fn random_runs_draw_every_tolerated_fault_and_no_other() {
         missing.retain(|fault| !left_out.contains(fault));
         for seed in 0..40 {
             for recorded in soak_system(seed, options(system)).recording.actions {
-                match classify(system, &recorded.action) {
+                match ActionClass::of(system, &recorded.action) {
                     ActionClass::Tolerated(drawn) => missing.retain(|fault| *fault != drawn),
                     ActionClass::OutsideModel(fault) => {
                         panic!("{system:?}, seed {seed}: {fault:?}")

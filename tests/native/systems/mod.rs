@@ -3,7 +3,6 @@
 mod comparison;
 mod consul;
 mod full_links;
-mod ids;
 mod maelstrom;
 mod redis;
 mod zookeeper;

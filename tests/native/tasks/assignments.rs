@@ -202,7 +202,7 @@ fn altering_a_link_earns_nothing() {
     assert_eq!(mark_one(THREE_GOALS, &renumbered).status, Status::Error);
 
     let (run, _) = friend.attempt(first_variant(&friend)).unwrap();
-    let mut recording = link::decode_with(run, Default::default()).unwrap();
+    let mut recording = link::decode(run, Default::default()).unwrap();
     recording.setup.behaviour = Behaviour(7);
     let older = mark_one(
         THREE_GOALS,

@@ -1,6 +1,6 @@
 //! The check of the links that a class hands in.
 
-use glassraft_assignments::homework::{self, Marking, Row, Verdict};
+use glassraft_assignments::homework::{Marking, Row, Verdict};
 use glassraft_lessons::task::{Task, TaskSource};
 use glassraft_run::RecordedAction;
 use glassraft_share::link;
@@ -281,11 +281,6 @@ fn tables_are_read_as_platforms_export_them() {
 
 #[test]
 fn a_file_that_is_no_list_of_links_is_refused_with_the_reason() {
-    assert_eq!(
-        homework::decode(b"\xe9tudiant 1").as_deref(),
-        Ok("étudiant 1")
-    );
-    assert!(homework::decode(b"PK\x03\x04").is_err_and(|error| error.contains("as CSV")));
     for (text, complaint) in [
         (String::new(), "no link"),
         ("#task=nothing".to_owned(), "supply its name"),

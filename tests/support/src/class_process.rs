@@ -38,7 +38,7 @@ impl ClassProcess {
     pub fn start_command(mut command: Command, options: &[&str]) -> io::Result<Self> {
         let process = command
             .args(["class", "--listen", "127.0.0.1", "--no-open"])
-            .args(["--port", "0", "--page-port", "0"])
+            .args(["--port", "0", "--app-port", "0"])
             .args(options)
             .stdout(Stdio::piped())
             .spawn()?;

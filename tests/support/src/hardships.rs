@@ -1,7 +1,8 @@
 //! Hard conditions under which a change to the paper's Raft may do more harm than it does in a calm cluster.
 
 use glassraft_lessons::harm::{Harm, PlayedScript, Script};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 
 use crate::harmful::{stays_stuck, violated};
 

@@ -3,7 +3,8 @@
 use glassraft_base::NodeId;
 use glassraft_lessons::harm::{Harm, PlayedScript, Script};
 use glassraft_logs::{Answers, Possibility, Row, Table};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 /// The number of seeds, from [`Script::SEED`] on, over which the time of a write is averaged.

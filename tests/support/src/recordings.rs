@@ -129,7 +129,7 @@ fn any_setup(random: &mut Random) -> Setup {
     let mut setup = Setup::default();
     if random.chance(20) {
         let all = Vec::from_iter(systems::all());
-        setup = setup.with_system(all[random.index(all.len())]);
+        setup.system = all[random.index(all.len())];
     }
     if random.chance(50) {
         setup.nodes = u8::try_from(1 + random.below(15)).expect("15 is small");
@@ -147,9 +147,7 @@ fn any_setup(random: &mut Random) -> Setup {
         setup.disk.sync.max_us = 60_000;
     }
     if random.chance(30) {
-        let system = setup.system_kind();
         setup.options = any_options(random);
-        setup = setup.with_system(system);
     }
     setup
 }

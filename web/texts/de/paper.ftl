@@ -25,6 +25,12 @@ replicate = { $node } soll ein AppendEntries an { $to } senden.
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = Die nächste Nachricht von { $node } an { $to } wird festgehalten, bis sie freigegeben wird.
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = Von nun an schiebt { $node } eine seiner Pflichten auf.
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } schiebt keine seiner Pflichten mehr auf.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

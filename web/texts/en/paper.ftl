@@ -16,6 +16,8 @@ propose = { $count ->
 }
 replicate = { $node } is asked to send AppendEntries to { $to }.
 hold-next = The next message from { $node } to { $to } will be held until it is released.
+defers = From now on, { $node } puts off one of its duties.
+defers-nothing = { $node } no longer puts off any of its duties.
 set-no-op = { $is-on ->
     [yes] From now on, a new leader appends a no-op entry.
    *[no] From now on, a new leader does not append a no-op entry.

@@ -25,6 +25,12 @@ replicate = Se pide a { $node } que envíe AppendEntries a { $to }.
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = El próximo mensaje de { $node } a { $to } quedará retenido hasta que se libere.
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = A partir de ahora, { $node } aplaza una de sus obligaciones.
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } ya no aplaza ninguna de sus obligaciones.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

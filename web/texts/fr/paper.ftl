@@ -25,6 +25,12 @@ replicate = { $node } est invité à envoyer un AppendEntries à { $to }.
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = Le prochain message de { $node } à { $to } sera retenu jusqu’à ce qu’il soit libéré.
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = Désormais, { $node } remet l'une de ses tâches à plus tard.
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } ne remet plus aucune de ses tâches à plus tard.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -22,6 +22,12 @@ replicate = { $node }に、{ $to }へAppendEntriesを送るよう指示します
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = { $node }から{ $to }への次のメッセージは、解放されるまで保留されます。
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = これ以降、{ $node } は処理の1つを後回しにします。
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } はもう処理を後回しにしません。
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

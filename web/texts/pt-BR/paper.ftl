@@ -25,6 +25,12 @@ replicate = Pede-se a { $node } que envie AppendEntries a { $to }.
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = A próxima mensagem de { $node } para { $to } ficará retida até ser liberada.
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = De agora em diante, { $node } adia uma de suas obrigações.
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } não adia mais nenhuma de suas obrigações.
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -22,6 +22,12 @@ replicate = { $node } 被要求向 { $to } 发送 AppendEntries。
 # hold-next = The next message from { $node } to { $to } will be held until it is released.
 hold-next = { $node } 发给 { $to } 的下一条消息将被扣留，直到被放行。
 
+# defers = From now on, { $node } puts off one of its duties.
+defers = 从现在起，{ $node } 推迟它的一项职责。
+
+# defers-nothing = { $node } no longer puts off any of its duties.
+defers-nothing = { $node } 不再推迟任何职责。
+
 # set-no-op = { $is-on ->
 #     [yes] From now on, a new leader appends a no-op entry.
 #    *[no] From now on, a new leader does not append a no-op entry.

@@ -64,7 +64,7 @@ impl Server {
         match self {
             Self::Class => program
                 .args(["class", "the-leader-dies", "--no-open"])
-                .args(["--listen", "127.0.0.1", "--page-port", "0"]),
+                .args(["--listen", "127.0.0.1", "--app-port", "0"]),
             Self::Etcd => program.args(live),
             Self::OwnNodes => program
                 .args(live)

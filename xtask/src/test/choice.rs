@@ -108,7 +108,7 @@ mod tests {
 
     #[test]
     fn the_rest_is_exactly_what_the_plain_command_leaves_out() {
-        assert_eq!(chosen(""), ["fmt", "clippy", "native", "api"]);
+        assert_eq!(chosen(""), ["fmt", "clippy", "native"]);
         assert_eq!(chosen("--rest"), names(&parse("").unwrap().left_out));
         assert_eq!(chosen("--all"), [chosen(""), chosen("--rest")].concat());
     }

@@ -6,7 +6,7 @@ use crate::setup::Tool::{
 };
 use crate::setup::{self, Tools};
 use crate::soak::Soak;
-use crate::{api, book, build, clients, conformance, page, programs, rustdoc, wasm};
+use crate::{book, build, clients, conformance, page, programs, rustdoc, wasm};
 use anyhow::{Context, Result, ensure};
 use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Driver, SHARED_DRIVER};
@@ -53,7 +53,7 @@ pub(super) struct Input<'a> {
 }
 
 /// The steps that need nothing but Rust, in the order in which they fail soonest.
-pub(super) static BASIC: [Step; 4] = [
+pub(super) static BASIC: [Step; 3] = [
     Step {
         name: "fmt",
         what: "formatting",
@@ -75,12 +75,6 @@ pub(super) static BASIC: [Step; 4] = [
         what: "native tests",
         tools: &[],
         run: native,
-    },
-    Step {
-        name: "api",
-        what: "compatibility with the released Rust API",
-        tools: &[],
-        run: |_| api::check(),
     },
 ];
 
@@ -189,9 +183,8 @@ const WASM_TARGETS: &str = "--target wasm32-unknown-unknown -p glassraft-web -p 
      --lib --bins --test golden --test wasm_benchmarks";
 
 /// The programs that rustdoc reads. Each of the others would overwrite the pages of the library with its name.
-const DOCUMENTED_PROGRAMS: [&str; 5] = [
+const DOCUMENTED_PROGRAMS: [&str; 4] = [
     "glassraft",
-    "glassraft-api",
     "glassraft-bundler",
     conformance::PROGRAM,
     "xtask",

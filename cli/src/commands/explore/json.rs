@@ -3,8 +3,9 @@
 use glassraft_base::{NodeId, Role};
 use glassraft_explore::Outcome;
 use glassraft_lessons::search::{Answer, BOUNDS, Finding, Moment};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::NodeFrame;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 use serde_json::{Value, json};
 

@@ -442,7 +442,7 @@ impl Driver {
         text: &str,
         reply: oneshot::Sender<LineResult>,
     ) {
-        let commands = text_commands(self.run.setup().system_kind(), text);
+        let commands = text_commands(self.run.setup().system, text);
         if commands.len() > MAX_WAITING {
             let _caller_left = reply.send(LineResult {
                 output: format!("bash: at most {MAX_WAITING} commands can be sent at once\n"),

@@ -184,7 +184,7 @@ impl Options {
             }
         }
         if options.program.is_some() {
-            options.setup = options.setup.with_system(SystemKind::Maelstrom);
+            options.setup.system = SystemKind::Maelstrom;
         }
         options
             .setup
@@ -225,7 +225,7 @@ impl Options {
                 "a saved run has its own nodes and settings, so it cannot be combined with options such as --nodes, \
                  --program or --attach"
             );
-            let system = start.setup.system_kind();
+            let system = start.setup.system;
             ensure!(
                 system == SystemKind::Etcd,
                 "the saved run simulates {}, but a live cluster can only continue a run of etcd",
@@ -282,9 +282,9 @@ impl Options {
         let file = self.record.as_deref().unwrap_or(Path::new("")).display();
         let run = Reader::new(log.lines().next().unwrap_or_default())?;
         ensure!(
-            self.program.is_some() || run.setup().system_kind() == SystemKind::Etcd,
+            self.program.is_some() || run.setup().system == SystemKind::Etcd,
             "{file} contains a run of {}, which cannot be continued; to view it, run `glassraft open {file}'",
-            run.setup().system_kind().name()
+            run.setup().system.name()
         );
         let start = self.start.as_ref();
         ensure!(

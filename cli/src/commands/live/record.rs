@@ -177,7 +177,7 @@ fn update(log: &str) -> anyhow::Result<Option<String>> {
 /// Continues, faster than in real time, until there is a leader, and all requests have ended: the former
 /// process may have answered them.
 fn run_until_ready(run: &mut Run) {
-    if run.setup().system_kind() == SystemKind::Maelstrom {
+    if run.setup().system == SystemKind::Maelstrom {
         // The programs have not started yet.
         return;
     }

@@ -5,7 +5,7 @@ mod plan_options;
 mod programs;
 
 use std::collections::BTreeMap;
-use std::io::{IsTerminal as _, Write as _, stdout};
+use std::io::Write as _;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -30,8 +30,8 @@ pub(crate) use options::command;
 
 use crate::arguments::{BaseUrl, is_strict, wants_json};
 use crate::output::{self, Output};
+use crate::save;
 use crate::status::Status;
-use crate::{promises, save};
 
 /// The time between two lines of progress.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
@@ -171,7 +171,7 @@ fn find(seed: u64, report: &SoakReport) -> Option<Finding> {
     let shrunk = shrink(&report.recording, broken.promise);
     let (recording, broken) = shrunk.unwrap_or_else(|| (report.recording.clone(), broken.clone()));
     let text = format!(
-        "{} was broken by event {}: {}",
+        "{} was violated by event {}: {}",
         broken.promise.name(),
         broken.at.0,
         broken.evidence
@@ -198,19 +198,9 @@ impl Finding {
         Self::new(title, standstill.evidence, standstill.recording, shown)
     }
 
-    /// The text of the finding with `violated` in place of "broken", which is the word in the saved file.
-    fn worded(&self, violated: &str) -> String {
-        self.text
-            .replacen(" was broken by ", &format!(" was {violated} by "), 1)
-    }
-
     fn print(&self, seed: u64, saved_as: Option<&str>, base: &BaseUrl) -> anyhow::Result<()> {
         let mut output = Output::new();
-        writeln!(
-            output,
-            "seed {seed}: {}",
-            self.worded(promises::violated(&stdout()))
-        );
+        writeln!(output, "seed {seed}: {}", self.text);
         if let Some(name) = saved_as {
             writeln!(
                 output,
@@ -262,7 +252,7 @@ fn collect(
             if wants_json(matches) {
                 summary.findings.push(json!({
                     "seed": seed,
-                    "text": finding.worded("violated"),
+                    "text": finding.text,
                     "file": name,
                     "link": finding.link.ok().map(|link| base.or_bare(&link)),
                 }));
@@ -323,13 +313,7 @@ fn print(summary: &Summary) -> anyhow::Result<()> {
     if summary.anomalies > 0 {
         line("not linearizable", summary.anomalies);
     }
-    // Scripts look for the row by its name.
-    let violations = if stdout().is_terminal() {
-        "violations"
-    } else {
-        "broken promises"
-    };
-    line(violations, summary.broken);
+    line("violations", summary.broken);
     output.flush()?;
     Ok(())
 }

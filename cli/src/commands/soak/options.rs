@@ -186,12 +186,11 @@ impl Request {
             seeds: seeds.context("--seeds is missing; give a range, as in `--seeds 0..1000'")?,
             jobs: jobs.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)),
             options: SoakOptions {
-                system: system.to_system_id(),
+                system,
                 nodes,
                 events: events.unwrap_or(DEFAULT_EVENTS),
                 broken_rules: broken.of_etcd,
-            }
-            .with_system(system),
+            },
             changes: broken.of_raft,
         })
     }

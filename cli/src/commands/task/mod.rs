@@ -96,7 +96,7 @@ pub(crate) fn verify_command() -> Command {
 
 fn check_arguments() -> Vec<Arg> {
     let mut arguments = vec![
-        option("task", "NAME|FILE").alias("assignment").value_hint(ValueHint::AnyPath).help(
+        option("task", "NAME|FILE").value_hint(ValueHint::AnyPath).help(
             "Check the links against this task or assignment. The default is the task that most of the links refer to.",
         ),
         option("output", "FILE.csv").value_hint(ValueHint::FilePath).help("Also save the marks as a table for Excel, or with --gradebook, save the filled gradebook."),

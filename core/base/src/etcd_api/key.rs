@@ -94,7 +94,6 @@ impl KeyRange {
     }
 
     /// The bounds of the range; `None` if its end is not after its start.
-    #[doc(hidden)]
     pub fn bounds(&self) -> Option<(Bound<Key>, Bound<Key>)> {
         let included = |key: &Bytes| Bound::Included(Key::from(key));
         let excluded = |key: &Bytes| Bound::Excluded(Key::from(key));

@@ -42,7 +42,6 @@ impl Files {
     }
 
     /// Writes a file whose name may contain directories.
-    #[doc(hidden)]
     pub fn write_in_directory(&mut self, name: &str, bytes: Bytes) -> Result<(), &'static str> {
         let others = self.iter().filter(|(other, _)| *other != name);
         let (files, size) = others.fold((1, bytes.len()), |(files, size), (_, bytes)| {
@@ -56,7 +55,6 @@ impl Files {
     }
 
     /// Deletes a file, if it exists.
-    #[doc(hidden)]
     pub fn remove(&mut self, name: &str) {
         self.0.remove(name);
     }

@@ -138,7 +138,6 @@ impl Catalog {
     }
 
     /// Reads a snapshot of a real etcd, or what [`Self::encode`] has written.
-    #[doc(hidden)]
     pub fn from_snapshot(file: &Bytes) -> Option<Self> {
         let real = Self::from_file(file.clone()).ok();
         real.map(|stored| stored.catalog)

@@ -19,7 +19,6 @@ pub struct CatalogMark {
 
 impl Catalog {
     /// The present state, for [`Self::back_to`].
-    #[doc(hidden)]
     pub fn mark(&self) -> CatalogMark {
         CatalogMark {
             revision: self.revision,
@@ -29,7 +28,6 @@ impl Catalog {
     }
 
     /// The store as it was at a mark. There must be no compaction since. Visits only the changes since the mark.
-    #[doc(hidden)]
     pub fn back_to(&self, mark: &CatalogMark) -> Self {
         invariant!(self.compacted <= mark.revision, "the mark is compacted");
         let mut earlier = self.clone();

@@ -71,7 +71,6 @@ impl Catalog {
     }
 
     /// Encodes the store as if it were compacted and held only the versions in `newest`, with the leases that they need.
-    #[doc(hidden)]
     pub fn encode_with(&self, mut newest: Vec<Version>) -> Vec<u8> {
         newest.sort_by_key(Version::revision);
         let mut image = self.image_of(newest.iter());

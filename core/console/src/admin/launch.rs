@@ -6,7 +6,7 @@
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, member_id_with_token, parse_urls};
 use glassraft_etcd::member::Member;
-use glassraft_world::NewCluster;
+use glassraft_world::{Action, NewCluster};
 
 use super::flags::Flags;
 use crate::machines::{Directory, Fact, Kind, Machines, path};
@@ -123,12 +123,12 @@ impl Launch<'_, '_> {
         }
         if self.flags.is_forced() {
             machines.stop(node)?;
-            machines.act(
-                NewCluster::Forced {
+            machines.act(Action::NewCluster {
+                node,
+                cluster: NewCluster::Forced {
                     commit: machines.commit_of(node),
-                }
-                .at(node),
-            )?;
+                },
+            })?;
             self.announce("the data of", &[node]);
         }
         Ok(())
@@ -334,13 +334,13 @@ impl Launch<'_, '_> {
         }
         self.machines.make_room(node, &members, &token)?;
         self.machines.choose_data_dir(node, self.data_dir);
-        self.machines.act(
-            NewCluster::Empty {
+        self.machines.act(Action::NewCluster {
+            node,
+            cluster: NewCluster::Empty {
                 members: members.clone(),
                 token,
-            }
-            .at(node),
-        )?;
+            },
+        })?;
         self.announce("no keys, because there was no data in", &members);
         Ok(())
     }

@@ -254,7 +254,7 @@ impl ClientState {
         {
             // The endpoints apply to the next call in the run. If this call were refused, another client's call would get them.
             run.check(&call)?;
-            run.act(dial.action())?;
+            run.act(Action::Dial(dial.clone()))?;
         }
         run.act(call)
     }

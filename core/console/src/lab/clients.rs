@@ -13,7 +13,7 @@ use super::command::{LabCommand, LabResult};
 
 /// `clients COUNT [PROPERTY …]`, such as `clients 3 keys 10 reads 50%`, or `clients off`.
 pub(crate) fn clients(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let is_program = run.setup().system_kind() == SystemKind::Maelstrom;
+    let is_program = run.setup().system == SystemKind::Maelstrom;
     let mut workload = Workload {
         lin_kv: is_program,
         ..Workload::default()

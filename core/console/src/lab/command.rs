@@ -1,9 +1,9 @@
 //! The commands of the lab as data.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_raft::Order;
 use glassraft_run::StepKind;
 use glassraft_world::Action;
+use glassraft_world::orders::Order;
 
 use super::arguments::LabError;
 use super::condition::{Condition, Objective};

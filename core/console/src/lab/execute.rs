@@ -157,7 +157,7 @@ fn expect_entry(
     let mut entries = context.entries.iter().rev();
     let is_wanted = |entry: &ConsoleEntry| match job {
         Some(_) => entry.job == job,
-        None => is_client_line(context.run.setup().system_kind(), &entry.line),
+        None => is_client_line(context.run.setup().system, &entry.line),
     };
     let Some(entry) = entries.find(|entry| is_wanted(entry)) else {
         return CommandOutput::failure("expect: no client command has been run", 1);

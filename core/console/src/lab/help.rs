@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use glassraft_base::BrokenRule;
-use glassraft_raft::PaperRule;
 use glassraft_run::systems;
 use glassraft_world::SystemKind;
+use glassraft_world::orders::PaperRule;
 
 use crate::shell::grammar::Line;
 

@@ -30,11 +30,11 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
     let frame = args.frame();
     if args.take("--progress") {
         args.end()?;
-        return progress(run.setup().system_kind(), frame).map(LabCommand::Print);
+        return progress(run.setup().system, frame).map(LabCommand::Print);
     }
     if args.take("--logs") {
         args.end()?;
-        let table = current_table(run.setup().system_kind(), frame);
+        let table = current_table(run.setup().system, frame);
         let text = table.map_err(|reason| LabError::failed(reason.to_string()))?;
         return Ok(LabCommand::Print(text.to_string()));
     }
@@ -53,7 +53,7 @@ pub(crate) fn show(run: &Run, observer: &RunObserver, args: &mut Arguments<'_>) 
         frame.events.saturating_sub(1),
         frame.in_flight.by_age().len(),
         frame.requests.len(),
-        match run.setup().system_kind() {
+        match run.setup().system {
             SystemKind::Etcd => table(&node_rows(frame)) + &configurations(frame),
             SystemKind::Raft => paper_nodes(frame),
             _ => contents(frame),

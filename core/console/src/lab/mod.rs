@@ -35,9 +35,10 @@ mod tests;
 
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{BrokenRule, NodeOptions};
-use glassraft_raft::{RuleChange, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, Run};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{Action, SystemKind};
 
 use super::context::{CommandContext, Started};
@@ -164,7 +165,7 @@ fn parse_line(run: &Run, line: &str) -> Option<LabCommand> {
 
 fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Option<LabResult> {
     let args = &mut Arguments::new(words, run.frame());
-    let system = run.setup().system_kind();
+    let system = run.setup().system;
     Some(match find_command(system, name)? {
         command if command.is_only_for_raft() && system != SystemKind::Raft => {
             Err(only_for_raft(name))
@@ -244,7 +245,7 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
 
 /// `help [COMMAND]`.
 fn help(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let system = run.setup().system_kind();
+    let system = run.setup().system;
     let Some(name) = args.next() else {
         return Ok(LabCommand::Print(help::list(system)));
     };

@@ -2,7 +2,7 @@
 
 use crate::notation;
 use glassraft_base::NodeId;
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::{
     Action, DurationRange, EventId, Latency, LatencyShape, LinkChange, MessageFault,
 };
@@ -270,5 +270,5 @@ fn hold_next(args: &mut Arguments<'_>) -> LabResult {
         args.number("a number of copies")?
     };
     args.end()?;
-    Ok(LabCommand::act([Order::hold(to, copies).at(node)]))
+    Ok(LabCommand::act([Order::Hold { to, copies }.at(node)]))
 }

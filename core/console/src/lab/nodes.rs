@@ -2,8 +2,8 @@
 
 use crate::notation;
 use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode};
-use glassraft_raft::RuleChange;
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{Action, ClockChange, DiskChange, LinkChange, ProgramAction, TimeoutRange};
 
 use super::arguments::{Arguments, LabError};
@@ -153,7 +153,7 @@ pub(crate) fn timeout_range(args: &mut Arguments<'_>) -> LabResult {
         .transpose()?;
     args.end()?;
     let orders = nodes.into_iter().map(|node| TimeoutRange { node, range });
-    Ok(LabCommand::act(orders.map(TimeoutRange::action)))
+    Ok(LabCommand::act(orders.map(Action::TimeoutRange)))
 }
 
 /// `transfer NODE`.

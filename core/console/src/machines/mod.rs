@@ -1,7 +1,7 @@
 //! The machines of an etcd cluster as a guide sees them: with names, addresses and data directories of its own choice.
 //!
 //! The simulation knows only nodes, each with one disk. What connects the two views is kept in the run's
-//! [memos](glassraft_run::Memo), so it follows links, branches and undo.
+//! [memos](glassraft_run::Memos), so it follows links, branches and undo.
 //!
 //! - `state.rs`: [`Machines`], which every other file extends, and `memo_key.rs`: what its memos are about;
 //! - `address.rs` and `naming.rs`: addresses, and the nodes that they stand for;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::stdio::{CommandOutput, Files, OutputLine, StdStream};
 use glassraft_base::{Change, NodeId};
-use glassraft_run::{Memo, Memos, NodeFrame, NodeState, Run};
+use glassraft_run::{Memos, NodeFrame, NodeState, Run};
 use glassraft_world::{Action, MAX_NODES};
 
 use super::address::Address;
@@ -113,11 +113,11 @@ impl<'a> Machines<'a> {
             .memos
             .keys()
             .filter(|key| saved.get(*key) != self.memos.get(*key));
-        let memos = gone.chain(changed).map(|key| Memo {
-            key,
-            value: self.memos.get(key).map(|value| &**value),
+        let memos = gone.chain(changed).map(|key| Action::Memo {
+            key: key.clone(),
+            value: self.memos.get(key).map(ToString::to_string),
         });
-        for action in memos.map(Memo::action).collect::<Vec<_>>() {
+        for action in memos.collect::<Vec<_>>() {
             self.run.act(action).map_err(|error| error.to_string())?;
         }
         Ok(())

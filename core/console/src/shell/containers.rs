@@ -150,7 +150,7 @@ impl Exec {
 }
 
 fn node_named(context: &mut CommandContext<'_>, name: &str) -> Result<NodeId, String> {
-    if context.run.setup().system_kind() == SystemKind::Etcd {
+    if context.run.setup().system == SystemKind::Etcd {
         let mut machines = Machines::of(context);
         let node = machines.container(name)?;
         let notes = machines.finish()?.lines;

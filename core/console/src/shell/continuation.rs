@@ -47,7 +47,8 @@ impl Continuation {
         !self.documents.is_empty() && self.reopening.as_ref().is_none_or(|it| it.ends_with('('))
     }
 
-    /// Forgets the quotes and blocks that are open. A `<<` inside a block was a part of a sentence.
+    /// Forgets the quotes and blocks that are open, because the text has turned out to be prose. A `<<` within such a block
+    /// was prose too, so its here-document is forgotten as well.
     pub(super) fn close_all(&mut self) {
         if !std::mem::take(&mut self.blocks).awaited.is_empty() {
             self.documents.clear();

@@ -25,7 +25,7 @@ pub(super) fn start(
     tokens: &[Token],
     start: Start,
 ) -> Result<Started, CommandOutput> {
-    let system = context.run.setup().system_kind();
+    let system = context.run.setup().system;
     let Some((printed, rest)) = piped_input::split(system, tokens) else {
         return start_with_filters(context, tokens, start);
     };
@@ -47,7 +47,7 @@ fn start_with_filters(
     tokens: &[Token],
     start: Start,
 ) -> Result<Started, CommandOutput> {
-    let system = context.run.setup().system_kind();
+    let system = context.run.setup().system;
     if tokens.iter().all(|it| it.operator.is_none()) || takes_symbols(system, tokens) {
         return Ok(start(context, tokens));
     }

@@ -63,7 +63,7 @@ fn dispatch(
         return Ok(Started::Ended(CommandOutput::default()));
     };
     words::words(std::slice::from_ref(first))?;
-    let system = context.run.setup().system_kind();
+    let system = context.run.setup().system;
     let name = program_name(system, &first.text);
     refuse_shell_options(system, name, arguments)?;
     if let Some(command) = lab::find_command(system, name) {
@@ -90,7 +90,7 @@ fn start_other_program(
     name: &str,
     words: &[String],
 ) -> Result<Started, CommandOutput> {
-    let system = context.run.setup().system_kind();
+    let system = context.run.setup().system;
     Ok(match name {
         // The real `redis-cli` formats its replies only for a terminal.
         "redis-cli" if context.is_piped && system == SystemKind::Redis => {
@@ -175,7 +175,7 @@ fn start_timeout(
     let options = TimeoutOptions::parse(&words)?;
     let command = &arguments[options.words..];
     let word = command.first().map_or("", |token| token.text.as_str());
-    let name = program_name(context.run.setup().system_kind(), word);
+    let name = program_name(context.run.setup().system, word);
     let is_known = ["echo", "true", "false"].contains(&name)
         || admin::NAMES.contains(&name)
         || filters::NAMES.contains(&name)
@@ -222,7 +222,7 @@ fn not_found(name: &str) -> CommandOutput {
 
 /// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
 pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -> Started {
-    let split = systems::info(context.run.setup().system_kind()).split_line;
+    let split = systems::info(context.run.setup().system).split_line;
     let words = split.map_or_else(|| Ok(Vec::new()), |split| split(line));
     let started = words
         .map_err(|error| CommandOutput::failure(error, 1))

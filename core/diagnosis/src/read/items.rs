@@ -1,4 +1,5 @@
-//! Gives numbers to the commands and the elements of lists, so that each is read and kept only once.
+//! A lab's trace repeats the same log entries in many lines, within the lists of its messages and saved states. This module numbers
+//! each element of such a list, and each client command in one, so that it is parsed and stored only once.
 
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Sentences in a run of the paper's Raft whose rules have been changed.
 
-use glassraft_raft::RuleChange;
 use glassraft_run::Frame;
 use glassraft_world::Event;
+use glassraft_world::orders::RuleChange;
 
 use super::Sentence;
 

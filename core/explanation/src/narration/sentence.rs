@@ -298,7 +298,6 @@ pub enum Sentence {
 
 impl Sentence {
     /// Whether the sentence may stand above the picture. A line of a log may only if it is from a student's own program.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_caption(&self, system: SystemKind) -> bool {
         system == SystemKind::Maelstrom || !matches!(self, Self::Logged { .. })

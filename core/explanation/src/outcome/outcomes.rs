@@ -72,13 +72,13 @@ struct Repair {
 
 impl Outcomes {
     pub(crate) fn new(run: &Run, oldest: &Frame) -> Self {
-        let mut leadership = Leadership::new(run.setup().system_kind());
+        let mut leadership = Leadership::new(run.setup().system);
         leadership.update(oldest);
         let setup = run.setup();
         let mut requests = Requests::default();
         requests.is_unsound = is_unsound(oldest);
         Self {
-            options: (setup.system_kind() != SystemKind::Maelstrom).then(|| setup.options.clone()),
+            options: (setup.system != SystemKind::Maelstrom).then(|| setup.options.clone()),
             has_autopilot: setup.behaviour.has(Change::ConsulAutopilot),
             stage: Stage::Idle,
             episode: Episode::default(),

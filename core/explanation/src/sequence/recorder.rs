@@ -7,8 +7,7 @@ use glassraft_base::{Micros, NodeId, Role};
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::{BranchId, Frame, NodeFrame, NodeState, Run, Trace};
 use glassraft_world::{
-    Action, Event, EventId, EventKind, MessageKind, NewCluster, NodeEvent, Packet, ServiceMessage,
-    SystemKind,
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemKind,
 };
 
 use crate::fact::Fact;
@@ -421,7 +420,7 @@ impl Recorder {
             Action::Pause { .. } => Some(Remark::Pauses),
             Action::Resume { .. } => Some(Remark::Resumes),
             Action::Wipe { .. } | Action::Restore { .. } | Action::Join { .. } => None,
-            _ if NewCluster::of(action).is_some() => None,
+            Action::NewCluster { .. } => None,
             // Whoever picks out a message wants to see what becomes of it.
             Action::Message { sent, .. } => {
                 if let Some(mut message) = self.in_flight.remove(&sent.0) {

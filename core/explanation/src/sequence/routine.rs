@@ -60,7 +60,7 @@ impl Routine {
 /// Whether the user has made a message, or has asked for it.
 fn is_ordered(trace: &Trace, sent: EventId) -> bool {
     let trigger = trace.get(trace.trigger(sent)).map(|event| &event.kind);
-    matches!(trigger, Some(EventKind::Acted { action, .. }) if action.is_order())
+    matches!(trigger, Some(EventKind::Acted { action, .. }) if action.steers_nodes())
 }
 
 /// Whether a leader sends a heartbeat because a read has arrived, and not because its timer has expired.

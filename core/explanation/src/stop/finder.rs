@@ -106,7 +106,7 @@ pub fn stop_of(run: &Run, id: EventId) -> u64 {
 /// Whether the app's stops differ from the steps of the console.
 #[must_use]
 pub fn has_own_stops(run: &Run, by: StepBy) -> bool {
-    let system = run.setup().system_kind();
+    let system = run.setup().system;
     match by {
         StepBy::Kind(StepKind::Change) => system != SystemKind::Maelstrom,
         StepBy::Raft => system.has_raft_log(),

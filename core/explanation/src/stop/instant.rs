@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use glassraft_raft::Order;
 use glassraft_run::Trace;
+use glassraft_world::orders::Order;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageFault, NodeEvent, Packet, RaftMessage,
@@ -114,7 +114,7 @@ fn is_alike(one: &Action, other: &Action) -> bool {
             },
         ) => true,
         _ => {
-            matches!((Order::of(one), Order::of(other)), (Some(Order::Timeouts(a)), Some(Order::Timeouts(b))) if a == b)
+            matches!((one.order(), other.order()), (Some(Order::Timeouts(a)), Some(Order::Timeouts(b))) if a == b)
         }
     }
 }

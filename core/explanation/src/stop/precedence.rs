@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::orders::Order;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, EventKind, LinkChange, MessageKind, ProgramEvent, SystemKind};
 
@@ -334,8 +334,8 @@ impl Change<'_> {
         let is_obeyed = |taken: &Action| {
             self.is.term > self.was.term
                 && (matches!(taken, Action::Campaign { .. })
-                    || matches!(Order::of(taken), Some(Order::Stand { .. })))
-                || is_appended && taken.is_order()
+                    || matches!(taken.order(), Some(Order::Stand { .. })))
+                || is_appended && taken.steers_nodes()
         };
         let acted = self.narrated(
             |sentence| matches!(sentence, Sentence::Acted { action } if !is_obeyed(action)),
@@ -431,7 +431,7 @@ impl Change<'_> {
                 Sentence::Responded { .. }
                     | Sentence::RequestFailed { .. }
                     | Sentence::Program {
-                        event: ProgramEvent::Printed(_),
+                        event: ProgramEvent::Printed(_) | ProgramEvent::Moved(_),
                         ..
                     }
             )

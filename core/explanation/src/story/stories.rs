@@ -72,7 +72,7 @@ impl Stories {
             .frame_after(run.trace().dropped())
             .unwrap_or_else(|_| run.frame().clone());
         Self {
-            system: run.setup().system_kind(),
+            system: run.setup().system,
             writes: Vec::new(),
             reads: Vec::new(),
             recoveries: Vec::new(),
@@ -83,7 +83,7 @@ impl Stories {
             acknowledgements: VecDeque::new(),
             survival: Survival::new(run),
             outcomes: Outcomes::new(run, &oldest),
-            phases: Phases::new(run.setup().system_kind()),
+            phases: Phases::new(run.setup().system),
             step: EventId(oldest.events),
             frame: oldest,
             transitions: Transitions::default(),

@@ -4,12 +4,12 @@ use std::collections::{BTreeSet, VecDeque};
 use std::mem::take;
 
 use glassraft_base::{Configuration, Micros, NodeId, Role};
-use glassraft_raft::{LoadedNode, Order, RaftContents, configuration_of};
+use glassraft_raft::{RaftContents, configuration_of};
 use glassraft_run::{Frame, NodeFrame, Run, Trace};
+use glassraft_world::orders::{LoadedNode, Order};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{
-    Action, DiskChange, Event, EventId, EventKind, MessageKind, NewCluster, NodeEvent, Note,
-    Packet, SystemKind,
+    Action, DiskChange, Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet, SystemKind,
 };
 
 use super::lineage::{Lineage, Tip};
@@ -48,7 +48,7 @@ impl Survival {
     pub(crate) fn new(run: &Run) -> Self {
         let setup = run.setup();
         Self(
-            (setup.system_kind() == SystemKind::Raft && run.trace().dropped() == 0).then(|| {
+            (setup.system == SystemKind::Raft && run.trace().dropped() == 0).then(|| {
                 let mut watch = Watch::default();
                 watch.disks.resize_with(setup.nodes.into(), Disk::default);
                 watch.start_with(NodeId::first(setup.nodes).collect());
@@ -169,19 +169,25 @@ impl Watch {
     }
 
     fn act(&mut self, action: &Action) -> Option<()> {
-        match (action, Order::of(action)) {
-            (
-                Action::Wipe { .. }
-                | Action::Disk {
-                    change: DiskChange::Lies(true),
-                    ..
-                },
-                _,
-            )
-            | (_, Some(Order::Hand { .. })) => return None,
-            _ if NewCluster::of(action).is_some() => return None,
-            (_, Some(Order::Members(members))) => self.start_with(members),
-            (_, Some(Order::Load(rows))) => rows.into_iter().try_for_each(|row| self.load(row))?,
+        match action {
+            Action::Wipe { .. }
+            | Action::Disk {
+                change: DiskChange::Lies(true),
+                ..
+            }
+            | Action::Order {
+                order: Order::Hand { .. },
+                ..
+            }
+            | Action::NewCluster { .. } => return None,
+            Action::Order {
+                order: Order::Members(members),
+                ..
+            } => self.start_with(members.clone()),
+            Action::Order {
+                order: Order::Load(rows),
+                ..
+            } => rows.iter().cloned().try_for_each(|row| self.load(row))?,
             _ => {}
         }
         Some(())

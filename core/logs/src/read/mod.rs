@@ -72,7 +72,6 @@ impl Reading {
     }
 
     /// If the text has several readings, all of them in the plain notation, beginning with [`Self::table`].
-    #[doc(hidden)]
     #[must_use]
     pub fn choices(&self) -> Vec<String> {
         let own = self.others.first().map(|_| &self.table);

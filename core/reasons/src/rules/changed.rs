@@ -3,8 +3,9 @@
 //! The reasons of Figure 2 do not hold for such a step, so it shows no check, and only tells what the node has done.
 
 use glassraft_base::Role;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::RaftStep;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{MessageKind, Ruling};
 
 use super::reasoning::{Check, Note, Reasoning, change, entries, vote_of};

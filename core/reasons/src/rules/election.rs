@@ -84,7 +84,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
         return Some(remark!(Grants, pre, node, from, term));
     }
     // Consul has timers of its own.
-    if term > current && walk.setup.system_kind() == SystemKind::Etcd {
+    if term > current && walk.setup.system == SystemKind::Etcd {
         walk.departs(Remark::NoteTimerReset);
     }
     match reason {

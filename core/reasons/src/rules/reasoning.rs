@@ -114,7 +114,7 @@ impl<'a> Walk<'a> {
 
     /// Whether the node runs the paper's Raft, in which the departures of the raft crate are undone.
     pub(super) fn is_paper(&self) -> bool {
-        self.setup.system_kind() == SystemKind::Raft
+        self.setup.system == SystemKind::Raft
     }
 
     pub(super) fn has_ruled(&self, ruling: Ruling) -> bool {

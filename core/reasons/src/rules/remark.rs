@@ -4,8 +4,9 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_raft::{Order, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_world::MessageKind;
+use glassraft_world::orders::Order;
 use glassraft_world::raft_log::LogEntry;
 
 /// Makes a remark, and converts each value to the type of its field: `remark!(Wins, node, term = packet.term)`.

@@ -1,7 +1,7 @@
 //! The rules of Raft: those of the paper's Figure 2, snapshots, joint consensus, queries, and what the raft crate adds.
 
-use glassraft_raft::{PaperRule, RuleChange};
 use glassraft_world::SystemKind;
+use glassraft_world::orders::{PaperRule, RuleChange};
 
 /// Declares the groups, and the rules of each.
 macro_rules! rules {

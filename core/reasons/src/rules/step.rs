@@ -1,7 +1,7 @@
 //! What a step begins with, and the comparison of terms that every message passes.
 
 use glassraft_base::{Role, TimerKind};
-use glassraft_raft::{Order, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::{RaftStep, RaftTrigger};
 use glassraft_world::{MessageKind, Packet, RaftMessage, Ruling, Setup};
 
@@ -31,10 +31,8 @@ pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
         told.unwrap_or_else(|| without_rule(&mut walk))
     });
     // Figure 2 has no rule for a reply that is obsolete, for example, so the sentence alone explains such a step.
-    walk.checks
-        .retain(|check| check.rule.is_of(setup.system_kind()));
-    walk.deciding
-        .take_if(|rule| !rule.is_of(setup.system_kind()));
+    walk.checks.retain(|check| check.rule.is_of(setup.system));
+    walk.deciding.take_if(|rule| !rule.is_of(setup.system));
     let is_skipped = |rule| Some(rule) != walk.deciding && changed::skips(step.changes, rule);
     walk.checks.retain(|check| !is_skipped(check.rule));
     Reasoning {
@@ -62,7 +60,7 @@ fn without_rule(walk: &mut Walk<'_>) -> Remark {
         }
         None if walk.is_paper() => {
             let order = match &walk.step.trigger {
-                RaftTrigger::Action(action) => Order::of(action),
+                RaftTrigger::Action(action) => action.order().cloned(),
                 _ => None,
             };
             remark!(Obeys, node, order, title = title(walk))

@@ -31,4 +31,4 @@ pub use linearizability::{
     Pair, Step, smallest_conflict,
 };
 pub use observer::{MissedEvents, RunObserver};
-pub use outside_faults::{OutsideFaults, classify};
+pub use outside_faults::OutsideFaults;

@@ -28,10 +28,8 @@ pub struct RunObserver {
     checker: Box<dyn Checker>,
     programs: ProgramOperations,
     /// The crashes, elections, reads and writes that conditions count.
-    #[doc(hidden)]
     pub chronicle: Chronicle,
     /// The faults that the guarantees do not cover.
-    #[doc(hidden)]
     pub outside_faults: OutsideFaults,
     /// The operations of the clients.
     pub history: ClientHistory,
@@ -71,7 +69,6 @@ impl Default for RunObserver {
 
 impl RunObserver {
     /// An observer for a run of this system, whose events are passed one by one.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_system(system: SystemKind) -> Self {
         Self {
@@ -137,7 +134,6 @@ impl RunObserver {
 
     /// The first promise whose check has tried and failed to reach a verdict. Only a final answer includes the operations
     /// that wait for a request in flight, because it has to search for their order.
-    #[doc(hidden)]
     #[must_use]
     pub fn inconclusive(&self, is_final: bool) -> Option<Promise> {
         self.held()

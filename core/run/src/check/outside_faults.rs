@@ -3,17 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::NodeId;
-use glassraft_raft::Order;
 use glassraft_world::{
     Action, ActionClass, DiskChange, Event, EventId, EventKind, NodeEvent, OutsideFault,
     ProgramEvent, SystemKind,
 };
-
-/// What an action means for the guarantees of its system.
-#[must_use]
-pub fn classify(system: SystemKind, action: &Action) -> ActionClass {
-    Order::of(action).map_or_else(|| ActionClass::of(system, action), |order| order.class())
-}
 
 /// Tracks the faults outside the system's model that have taken effect. A lying disk counts only once its node has crashed, and a wiped
 /// one once its node has restarted, because until then they can do no harm.
@@ -61,7 +54,7 @@ impl OutsideFaults {
         node: NodeId,
         action: &Action,
     ) -> Option<OutsideFault> {
-        match (classify(system, action), action) {
+        match (ActionClass::of(system, action), action) {
             (ActionClass::OutsideModel(OutsideFault::LyingDisk), _) => {
                 self.lying.insert(node);
                 self.unsynced.insert(node);

@@ -15,7 +15,8 @@ use glassraft_base::etcd_api::{
     KeyValue, PutRequest, PutResponse, RangeRequest, RangeResponse, Request, RequestOp,
     RequestUnion, Response, ResponseOp, ResponseUnion, TargetUnion, TxnRequest, TxnResponse,
 };
-use glassraft_raft::{Order, TABLE_KEYS};
+use glassraft_raft::TABLE_KEYS;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemKind};
 
 use super::history::{NOT_COUNTED, append_request, is_append};
@@ -45,7 +46,7 @@ pub(super) struct ProgramOperations {
 impl ProgramOperations {
     /// Stops judging the keys of a table once the user loads or makes entries, because those write keys without a client's request.
     pub(super) fn observe_action(&mut self, action: &Action) {
-        let makes_entries = match Order::of(action) {
+        let makes_entries = match action.order() {
             Some(Order::Load(rows)) => rows.iter().any(|row| !row.log.is_empty()),
             Some(Order::Propose { .. } | Order::ProposeRival | Order::Hand { .. }) => true,
             _ => false,

@@ -42,9 +42,6 @@ pub enum Novelty {
     Lost,
 }
 
-/// Another name for [`Novelty`], which older programs use.
-pub use Novelty as Told;
-
 /// A message that belongs to a request, and has arrived or was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Telling {

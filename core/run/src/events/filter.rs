@@ -6,7 +6,7 @@ use std::collections::{BTreeSet, VecDeque};
 use crate::systems::{is_of_program, message_name};
 use glassraft_base::{NodeId, TimerKind};
 use glassraft_maelstrom::line::MessageLine;
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent};
 
 use super::Trace;
@@ -93,7 +93,7 @@ impl EventClass {
             EventKind::Lost { .. } | EventKind::Rerouted { .. } => {
                 matches!(self, Self::Message | Self::Fault)
             }
-            EventKind::Acted { action, .. } => match Order::of(action) {
+            EventKind::Acted { action, .. } => match action.order() {
                 Some(Order::Load(_)) => self == Self::Log,
                 _ => self == Self::Fault,
             },
@@ -193,7 +193,6 @@ impl FilteredEvents {
     }
 
     /// Leaves out heartbeats, their responses and the resets of timers, which are most of a run's events.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_heartbeats(filter: EventFilter) -> Self {
         Self {

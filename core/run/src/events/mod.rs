@@ -163,7 +163,6 @@ impl Trace {
     }
 
     /// The events from `start` up to the one before `end` with their ids, without dropped ones.
-    #[doc(hidden)]
     pub fn between(
         &self,
         start: EventId,

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use glassraft_base::{NodeId, TimerKind};
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet};
 
 use super::Trace;
@@ -49,7 +49,7 @@ pub(crate) fn is_of_raft(packet: &Packet) -> bool {
 
 /// Whether an action hands a node a message.
 pub(crate) fn is_hand_made(action: &Action) -> bool {
-    matches!(Order::of(action), Some(Order::Hand { .. }))
+    matches!(action.order(), Some(Order::Hand { .. }))
 }
 
 /// Whether the events of a node's step change or decide something.
@@ -84,7 +84,7 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
         is_noted
             || match &event.kind {
                 EventKind::Node { event: inner, .. } => is_change(inner),
-                EventKind::Acted { action, .. } => action.is_order(),
+                EventKind::Acted { action, .. } => action.steers_nodes(),
                 EventKind::Sent { packet, .. } => is_order(packet) || is_refusal(packet),
                 EventKind::Delivered { packet, .. } => is_order(packet) || is_decisive(packet),
                 _ => false,

@@ -6,9 +6,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{
-    ClientMove, Event, EventId, EventKind, Outcome, Output, ProgramEvent, SystemKind,
-};
+use glassraft_world::{Event, EventId, EventKind, Outcome, Output, ProgramEvent, SystemKind};
 
 use super::exchange::{Asked, Exchange, Told};
 use super::{Frame, NodeFrame};
@@ -19,14 +17,12 @@ const MAX_EXCHANGES: usize = 8;
 
 impl Frame {
     /// The user's latest requests about single keys, the oldest first.
-    #[doc(hidden)]
     #[must_use]
     pub fn exchanges(&self) -> &VecDeque<Exchange> {
         &self.exchanges.latest
     }
 
     /// The latest of the user's requests about single keys, unless the user has done something else since.
-    #[doc(hidden)]
     #[must_use]
     pub fn current_exchange(&self) -> Option<&Exchange> {
         if !self.exchanges.is_last_action {
@@ -36,7 +32,6 @@ impl Frame {
     }
 
     /// Whether a client at a node has had an answer since the user's last action.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_fresh_answer(&self, node: NodeId) -> bool {
         self.exchanges.answered.contains(&node)
@@ -50,14 +45,14 @@ impl Frame {
     }
 
     pub(super) fn note_exchange(&mut self, event: &Event) {
-        let is_answer = match &event.kind {
-            EventKind::Responded { .. } => true,
-            EventKind::Program {
-                event: printed @ ProgramEvent::Printed(_),
-                ..
-            } => ClientMove::of(printed).is_none(),
-            _ => false,
-        };
+        let is_answer = matches!(
+            &event.kind,
+            EventKind::Responded { .. }
+                | EventKind::Program {
+                    event: ProgramEvent::Printed(_),
+                    ..
+                }
+        );
         if is_answer && !self.has_fresh_answer(event.node()) {
             Rc::make_mut(&mut self.exchanges)
                 .answered

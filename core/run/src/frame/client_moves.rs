@@ -9,7 +9,6 @@ use super::exchange::Arrival;
 
 impl Frame {
     /// The request or stream that has moved to a node since the user's last action and is still open there, and the node that it has left.
-    #[doc(hidden)]
     #[must_use]
     pub fn moved_to(&self, node: NodeId) -> Option<(RequestId, NodeId)> {
         let Arrival { call, from } = *self.exchanges.arrivals.get(&node)?;
@@ -21,7 +20,6 @@ impl Frame {
     }
 
     /// The node that the user's client beside this one has asked last.
-    #[doc(hidden)]
     #[must_use]
     pub fn server_of_client(&self, beside: NodeId) -> NodeId {
         *self.exchanges.servers.get(&beside).unwrap_or(&beside)

@@ -8,7 +8,6 @@ use super::{Frame, NodeFrame};
 
 impl NodeFrame {
     /// Whether the node runs Consul, or did before it crashed.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_consul(&self) -> bool {
         self.contents
@@ -18,14 +17,12 @@ impl NodeFrame {
     }
 
     /// Whether the node uses a configuration as soon as it is in its log. A member of etcd waits until it applies the entry.
-    #[doc(hidden)]
     #[must_use]
     pub fn configures_on_append(&self) -> bool {
         self.has_paper_raft() || self.has_consul()
     }
 
     /// The term and the index of the last entry, by which Raft decides which log is more up-to-date.
-    #[doc(hidden)]
     #[must_use]
     pub fn end_of_log(&self) -> (u64, u64) {
         let last = self.last_index();
@@ -35,7 +32,6 @@ impl NodeFrame {
 
 impl Frame {
     /// Whether a server of Consul would refuse a node its vote because Autopilot has removed that node, which may be unaware of it.
-    #[doc(hidden)]
     #[must_use]
     pub fn excludes(&self, voter: NodeId, node: &NodeFrame) -> bool {
         let Some(voter) = self.node(voter) else {

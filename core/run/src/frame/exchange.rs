@@ -10,10 +10,8 @@ use glassraft_world::{EventId, SystemKind};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exchange {
     /// The request, or the client program that has sent it.
-    #[doc(hidden)]
     pub client: RequestId,
     /// The event in which the request was sent.
-    #[doc(hidden)]
     pub asked_in: EventId,
     pub node: NodeId,
     pub key: Bytes,

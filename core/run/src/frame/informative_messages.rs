@@ -1,8 +1,8 @@
 //! Which messages tell their receiver something new. A leader says most things several times.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::RuleChange;
 use glassraft_redis::RedisContents;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 

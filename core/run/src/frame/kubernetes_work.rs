@@ -21,7 +21,6 @@ impl Frame {
     }
 
     /// Whether Kubernetes sends a request for itself. A request that a user types in the app is not external, so it never counts.
-    #[doc(hidden)]
     pub fn is_background_request(&self, request: &Request, is_external: bool) -> bool {
         is_external && self.has_kubernetes() && self.is_background(&Subject::of_request(request))
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, DiskChange, founded_cluster};
 
@@ -46,7 +46,6 @@ impl Frame {
     }
 
     /// The term of the entry that is committed at an index, even if no log has it any more.
-    #[doc(hidden)]
     #[must_use]
     pub fn committed_term(&self, index: u64) -> Option<u64> {
         let mut terms = self.committed.iter();
@@ -55,7 +54,6 @@ impl Frame {
     }
 
     /// The term and the index of the last entry that any node has committed.
-    #[doc(hidden)]
     #[must_use]
     pub fn last_committed(&self) -> Option<(u64, u64)> {
         let last = self.committed.last_key_value();
@@ -63,7 +61,6 @@ impl Frame {
     }
 
     /// Whether a disk has lost or changed what it had synced, or a message was made up. Raft's guarantees do not hold after that.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_broken_assumptions(&self) -> bool {
         self.has_broken_assumptions
@@ -77,7 +74,7 @@ impl Frame {
             Action::Disk { change, .. } => *change == DiskChange::Lies(true),
             _ => {
                 founded_cluster(action).is_some()
-                    || matches!(Order::of(action), Some(Order::Hand { .. }))
+                    || matches!(action.order(), Some(Order::Hand { .. }))
             }
         };
     }
@@ -89,7 +86,6 @@ impl Frame {
 
     /// The index up to which a node knows its entries to be committed, or knew it when it went down. A picture shows this,
     /// so that a crashed node seems neither to forget nor to learn anything.
-    #[doc(hidden)]
     #[must_use]
     pub fn shown_commit(&self, node: &NodeFrame) -> u64 {
         let at_crash = self.commit_at_crash.get(&node.node).copied().unwrap_or(0);

@@ -61,10 +61,11 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, MAX_NODES, Micros, NodeId, NodeOptions, RequestId, Role};
-use glassraft_raft::{LoadedNode, RuleChanges, Settings};
+use glassraft_raft::{RuleChanges, Settings};
+use glassraft_world::orders::LoadedNode;
 use glassraft_world::{
-    Action, ClientMove, DurationRange, Event, EventId, EventKind, Exercise, LossReason,
-    MessageFault, NodeEvent, Packet, PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
+    Action, DurationRange, Event, EventId, EventKind, Exercise, LossReason, MessageFault,
+    NodeEvent, Packet, PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
     founded_cluster,
 };
 
@@ -434,11 +435,10 @@ impl Frame {
             ProgramEvent::Ended(_) => {
                 programs.remove(&id);
             }
+            ProgramEvent::Moved(moved) => self.move_client(id, moved.from, node),
             _ => {
                 if let Some(program) = programs.get_mut(&id) {
                     Rc::make_mut(program).apply(event);
-                } else if let Some(moved) = ClientMove::of(event) {
-                    self.move_client(id, moved.from, node);
                 }
             }
         }
@@ -486,7 +486,7 @@ impl Frame {
                     frame.bootstrap(&config);
                 }
             }
-            Action::StartProgram { .. } => self.apply_order(id, action),
+            Action::Order { order, .. } => self.apply_order(id, order),
             Action::Heal => Rc::make_mut(&mut self.links).heal(),
             Action::Workload { workload } => {
                 if workload.exercise == Some(Exercise::Broadcast) {

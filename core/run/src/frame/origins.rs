@@ -48,7 +48,6 @@ impl Frame {
     }
 
     /// The index of the entry that has written a node's value of a key. It is unknown for the values of a backup.
-    #[doc(hidden)]
     #[must_use]
     pub fn written_at(&self, node: &NodeFrame, key: &[u8]) -> Option<u64> {
         match &node.contents {
@@ -58,7 +57,6 @@ impl Frame {
     }
 
     /// The index of the entry that has made a revision in a node's catalog.
-    #[doc(hidden)]
     #[must_use]
     pub fn index_of_revision(&self, node: &NodeFrame, revision: i64) -> Option<u64> {
         self.origins[node.node.index()]
@@ -67,7 +65,6 @@ impl Frame {
     }
 
     /// The index of the entry that has deleted a key which the node lacks, if that was recent.
-    #[doc(hidden)]
     #[must_use]
     pub fn deleted_at(&self, node: &NodeFrame, key: &[u8]) -> Option<u64> {
         if node.contents.is_none() {
@@ -95,7 +92,6 @@ impl Frame {
     }
 
     /// The keys that the newest revision has deleted, or changed together with others.
-    #[doc(hidden)]
     #[must_use]
     pub fn keys_of_last_revision(&self) -> Vec<Bytes> {
         let changes = self.newest_catalog().into_iter().flat_map(|node| {
@@ -112,7 +108,6 @@ impl Frame {
 
     /// Whether a node's value comes from an entry that is not known to be committed yet, so that it differs without being stale.
     /// A server of ZooKeeper applies its whole log when it starts.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_ahead(&self, node: &NodeFrame, key: &[u8]) -> bool {
         !is_redis(node)
@@ -121,7 +116,6 @@ impl Frame {
     }
 
     /// The node whose catalog has the newest committed state, with which the others are compared.
-    #[doc(hidden)]
     #[must_use]
     pub fn newest_catalog(&self) -> Option<&Rc<NodeFrame>> {
         self.nodes
@@ -143,7 +137,6 @@ impl Frame {
 
 impl NodeFrame {
     /// Whether there is a catalog to show, unlike at a node that has been removed or has kept nothing.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_catalog(&self) -> bool {
         self.state != super::NodeState::Removed

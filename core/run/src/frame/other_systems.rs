@@ -13,7 +13,6 @@ pub(super) fn has_own_numbers(packet: &Packet) -> bool {
 
 impl Frame {
     /// The wait after which a node tries to replace its leader. In etcd and the paper's Raft, that is its election timer.
-    #[doc(hidden)]
     #[must_use]
     pub fn timer(&self, node: &NodeFrame) -> Option<ElectionTimer> {
         self.noted
@@ -23,7 +22,6 @@ impl Frame {
     }
 
     /// The index of the last entry that a message carries or acknowledges, if it is about one.
-    #[doc(hidden)]
     #[must_use]
     pub fn last_entry_in(&self, packet: &Packet) -> Option<u64> {
         if has_own_numbers(packet) {
@@ -43,7 +41,6 @@ impl Frame {
     }
 
     /// Whether a message brings its receiver the entry with this index.
-    #[doc(hidden)]
     #[must_use]
     pub fn carries(&self, packet: &Packet, index: u64) -> bool {
         packet.kind == MessageKind::Append

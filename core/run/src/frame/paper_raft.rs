@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use glassraft_base::{BrokenRule, Contents, NodeId, NodeOptions, Role};
-use glassraft_raft::{LoadedNode, Order, RaftContents, RuleChange, RuleChanges, Settings};
+use glassraft_raft::{RaftContents, RuleChanges, Settings};
+use glassraft_world::orders::{LoadedNode, Order, RuleChange};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Action, EventId, Packet, SystemKind};
+use glassraft_world::{EventId, Packet, SystemKind};
 
 use super::{Frame, NodeFrame};
 
@@ -17,14 +18,12 @@ impl NodeFrame {
     }
 
     /// The state machine and the snapshot of a node of the paper's Raft.
-    #[doc(hidden)]
     #[must_use]
     pub fn raft_contents(&self) -> Option<&RaftContents> {
         self.contents.as_ref().and_then(Contents::get)
     }
 
     /// The term of an entry in the log or, in the paper's Raft, of the last one that the node has discarded.
-    #[doc(hidden)]
     #[must_use]
     pub fn term_at(&self, index: u64) -> Option<u64> {
         if index > 0 && index == self.first_index - 1 {
@@ -70,14 +69,12 @@ impl Frame {
     }
 
     /// The rows of the table of logs that the nodes started from.
-    #[doc(hidden)]
     #[must_use]
     pub fn loaded_rows(&self) -> &[LoadedNode] {
         &self.loaded_rows
     }
 
     /// The initial configuration, if the user has chosen one.
-    #[doc(hidden)]
     #[must_use]
     pub fn initial_members(&self) -> Option<&[NodeId]> {
         self.initial_members.as_deref()
@@ -90,18 +87,18 @@ impl Frame {
         packet.kind.is_heartbeat() || SystemKind::Raft.is_heartbeat(packet) && is_paper()
     }
 
-    pub(super) fn apply_order(&mut self, id: EventId, action: &Action) {
-        match Order::of(action) {
-            Some(Order::Load(rows)) => {
+    pub(super) fn apply_order(&mut self, id: EventId, order: &Order) {
+        match order {
+            Order::Load(rows) => {
                 self.loaded_at = Some(id);
                 self.initial_members = rows
                     .first()
                     .and_then(|row| row.members.as_deref())
                     .map(Rc::from);
-                self.loaded_rows = rows.into();
+                self.loaded_rows = rows.as_slice().into();
             }
-            Some(Order::Members(members)) => self.initial_members = Some(members.into()),
-            Some(Order::Set(setting)) => self.raft_settings = self.raft_settings.with(setting),
+            Order::Members(members) => self.initial_members = Some(members.as_slice().into()),
+            Order::Set(setting) => self.raft_settings = self.raft_settings.with(*setting),
             _ => {}
         }
         let settings = self.raft_settings;

@@ -43,7 +43,7 @@ impl ProgramFrame {
 
     pub(super) fn apply(&mut self, event: &ProgramEvent) {
         match event {
-            ProgramEvent::Started(_) | ProgramEvent::Ended(_) => {}
+            ProgramEvent::Started(_) | ProgramEvent::Moved(_) | ProgramEvent::Ended(_) => {}
             ProgramEvent::Typed(line) => {
                 self.typed = Some(Rc::clone(line));
                 self.prompt = None;

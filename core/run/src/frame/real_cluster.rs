@@ -12,10 +12,6 @@ use glassraft_base::{Configuration, NodeId, Role};
 
 use super::{Frame, Keyspace, NodeFrame, NodeState, SharedKeyspace};
 
-/// Precedes the number of a silent member's cluster at the end of its error. [`MemberReport`] cannot gain a field for
-/// it, because that would break programs that construct one.
-const IN_CLUSTER: &str = "; it belongs to cluster ";
-
 /// What is known of a member of a real cluster.
 #[derive(Clone, PartialEq, Eq, Message)]
 pub struct MemberReport {
@@ -44,6 +40,10 @@ pub struct MemberReport {
     pub silent_s: u64,
     #[prost(message, optional, tag = "9")]
     pub metrics: Option<MemberMetrics>,
+    /// The number of the member's cluster if there are several. It replaces etcd's identifier, which different clusters can share,
+    /// and is known even while the member is silent.
+    #[prost(uint64, optional, tag = "10")]
+    pub cluster_number: Option<u64>,
 }
 
 /// What a member reports at `/metrics`. Each duration is the 99th percentile of the last minute, and `u64::MAX` means that it exceeds
@@ -111,20 +111,6 @@ pub fn read_report<T: Message + Default>(text: &str) -> Option<T> {
 }
 
 impl ClusterReport {
-    /// The report as a text without blanks.
-    #[deprecated(note = "use `trace::report_text`")]
-    #[must_use]
-    pub fn to_text(&self) -> String {
-        report_text(self)
-    }
-
-    /// Reads what [`Self::to_text`] has written.
-    #[deprecated(note = "use `trace::read_report`")]
-    #[must_use]
-    pub fn from_text(text: &str) -> Option<Self> {
-        read_report(text)
-    }
-
     /// The members, each with the node that shows it.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &MemberReport)> + Clone {
         let count = u8::try_from(self.members.len()).unwrap_or(u8::MAX);
@@ -272,22 +258,11 @@ impl MemberReport {
         self.status.is_some() && self.error.is_empty()
     }
 
-    /// The identifier of the member's cluster, from its status or from [`Self::set_cluster`].
+    /// What tells the member's cluster from others.
     #[must_use]
     pub fn cluster(&self) -> Option<u64> {
-        match &self.status {
-            Some(status) => Some(status.header.as_ref()?.cluster_id),
-            None => self.error.rsplit_once(IN_CLUSTER)?.1.parse().ok(),
-        }
-    }
-
-    /// Assigns the member to one of several clusters, even if it is silent. The number replaces etcd's identifier, which
-    /// different clusters can share.
-    pub fn set_cluster(&mut self, number: u64) {
-        match &mut self.status {
-            Some(status) => status.header.get_or_insert_default().cluster_id = number,
-            None => self.error = format!("{}{IN_CLUSTER}{number}", self.error),
-        }
+        let stated = || Some(self.status.as_ref()?.header.as_ref()?.cluster_id);
+        self.cluster_number.or_else(stated)
     }
 
     /// Whether the member responds with one of etcd's errors instead of its status, for example because it requires a login.

@@ -75,7 +75,6 @@ impl SharedKeyspace {
     }
 
     /// The first keys, without the cost of [`Self::as_map`].
-    #[doc(hidden)]
     #[must_use]
     pub fn first_keys(&self, count: usize) -> Vec<&Bytes> {
         let exists = |key: &&Bytes| self.get(key).is_some();

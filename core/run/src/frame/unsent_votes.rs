@@ -9,7 +9,6 @@ use super::Frame;
 
 impl Frame {
     /// Whether a node's vote in its present term waits for its disk. A candidate's RequestVotes wait for its own vote.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_storing_vote(&self, node: NodeId) -> bool {
         let term = self.node(node).map(|own| own.term);

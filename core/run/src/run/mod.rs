@@ -13,7 +13,7 @@ mod steps;
 
 pub use inbox::ProgramUpdate;
 pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
-pub use memo::{Memo, Memos};
+pub use memo::Memos;
 pub use raft_step::{MAX_RAFT_LOOK_BACK, RaftStep, RaftStepTracker, RaftTrigger};
 pub use recording::{Receipt, RecordedAction, Recording};
 pub use search::{SEARCH_LIMIT_US, Search, SearchProgress};
@@ -80,7 +80,7 @@ impl Run {
     /// # Errors
     /// The setup is invalid.
     pub fn with_limits(setup: Setup, seed: u64, limits: TraceLimits) -> Result<Self, SetupError> {
-        let mut trace = Trace::of_system(setup.system_kind(), limits);
+        let mut trace = Trace::of_system(setup.system, limits);
         let world = systems::start(setup.clone(), seed, trace.tail_mut())?;
         let frame = Frame::new(setup.nodes);
         let mut run = Self {
@@ -118,9 +118,9 @@ impl Run {
             action: action.clone(),
         };
         let first_event = self.trace.len();
-        let id = match Memo::of(&action) {
-            Some(memo) => memo.apply(&mut self.memos).map(|()| None)?,
-            None => self.world.act(action, self.trace.tail_mut())?,
+        let id = match action {
+            Action::Memo { key, value } => memo::set(&mut self.memos, key, value).map(|()| None)?,
+            _ => self.world.act(action, self.trace.tail_mut())?,
         };
         if let Some(id) = id {
             self.inbox.open(id, &recorded.action);
@@ -140,9 +140,9 @@ impl Run {
     /// # Errors
     /// The error that [`Run::act`] would return, apart from the limit of actions.
     pub fn check(&self, action: &Action) -> Result<(), ActionError> {
-        match Memo::of(action) {
-            Some(memo) => memo.check(&self.memos),
-            None => self.world.check(action),
+        match action {
+            Action::Memo { key, .. } => memo::check(&self.memos, key),
+            _ => self.world.check(action),
         }
     }
 
@@ -297,7 +297,6 @@ impl Run {
     }
 
     /// The recorded action with this index, and what it has caused.
-    #[doc(hidden)]
     pub fn action(&self, index: usize) -> Option<(&RecordedAction, &Receipt)> {
         self.recording
             .actions
@@ -312,7 +311,6 @@ impl Run {
     }
 
     /// What the console has recorded so far.
-    #[doc(hidden)]
     #[must_use]
     pub fn memos(&self) -> &Memos {
         &self.memos
@@ -334,7 +332,6 @@ impl Run {
     }
 
     /// The member of etcd on a node.
-    #[doc(hidden)]
     #[must_use]
     pub fn member(&self, node: NodeId) -> Option<&Member> {
         self.world.program(node)?.downcast_ref()
@@ -348,14 +345,12 @@ impl Run {
     }
 
     /// What a node of the paper's Raft really holds, for generated questions and for tests that compare a frame with it.
-    #[doc(hidden)]
     #[must_use]
-    pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_raft::LoadedNode> {
+    pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_world::orders::LoadedNode> {
         glassraft_raft::inspect(self.world.program(node)?)
     }
 
     /// The progress that a leader really holds, by ascending peer, for tests that compare a frame with it.
-    #[doc(hidden)]
     #[must_use]
     pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
         let mut peers = self.world.progress(leader);
@@ -364,7 +359,6 @@ impl Run {
     }
 
     /// A copy of the world that can continue on its own. See [`Simulation::fork`].
-    #[doc(hidden)]
     #[must_use]
     pub fn fork_world(&self) -> Option<Box<dyn Simulation>> {
         self.world.fork()
@@ -374,7 +368,6 @@ impl Run {
     ///
     /// The copy has the trace and the frame. It lacks the earlier actions, the timeline and the frames of the past, so it is cheap
     /// to make, but it can neither be saved nor go back in time.
-    #[doc(hidden)]
     #[must_use]
     pub fn fork(&self) -> Option<Self> {
         let setup = self.setup().clone();

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress, RaftMessage,
@@ -77,13 +78,10 @@ pub struct RaftStep {
     /// The changes to the paper's Raft that were in force.
     pub changes: RuleChanges,
     /// The changes in force whose rules the node has reached, even if the correct rule would have had the same result.
-    #[doc(hidden)]
     pub reached: RuleChanges,
     /// What a node of the paper's Raft has decided by sections 6 to 8.
-    #[doc(hidden)]
     pub rulings: Vec<Ruling>,
     /// The entries that the node has written. A snapshot may have replaced them by the end of the step.
-    #[doc(hidden)]
     pub written: Vec<LogEntry>,
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use glassraft_base::{Micros, RequestId};
-use glassraft_raft::{Order, Setting};
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Action, Setup};
 
 /// An action and when it was taken.
@@ -48,7 +48,7 @@ impl Recording {
                 _ => None,
             });
         let mut all = changed.chain([&self.setup.options]);
-        let mut orders = self.actions.iter().filter_map(|it| Order::of(&it.action));
+        let mut orders = self.actions.iter().filter_map(|it| it.action.order());
         all.any(|options| !options.all_broken_rules().is_empty())
             || orders.any(|order| matches!(order, Order::Set(Setting::Break(_))))
     }

@@ -128,7 +128,6 @@ impl StepMatcher {
     }
 
     /// Takes in the next event, and returns whether it is a change, wherever its step ends.
-    #[doc(hidden)]
     pub fn observe(&mut self, trace: &Trace, event: &Event) -> bool {
         let has_changed = self.is_change(trace, event);
         self.own_work.observe(event);

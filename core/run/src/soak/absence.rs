@@ -34,7 +34,7 @@ impl Absence {
         let leaves_at = run.now() + random.gen_range(100_000..800_000);
         Self {
             node: leader.map_or_else(|| random_node(random, run.frame()), |leader| leader.node),
-            probe: Probe::random(random, run.setup().system_kind()),
+            probe: Probe::random(random, run.setup().system),
             keeps_copies: random.gen_ratio(1, 2),
             seen: EventId(0),
             leaves_at: Some(leaves_at),

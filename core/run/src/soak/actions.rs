@@ -15,7 +15,7 @@ use super::requests::{Probe, random_call, random_lease, random_watch};
 /// What happens next, and the row of the report that counts it. Actions that end faults are frequent, so the cluster works
 /// most of the time.
 pub(super) fn random_actions(random: &mut Pcg32, run: &Run) -> (&'static str, Vec<Action>) {
-    let system = run.setup().system_kind();
+    let system = run.setup().system;
     let frame = run.frame();
     let node = random_node(random, frame);
     match random.gen_range(0..100) {

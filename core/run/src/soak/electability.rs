@@ -31,7 +31,7 @@ pub(super) fn has_electable_node(run: &Run, connected: &[NodeId]) -> bool {
         .filter_map(|node| run.frame().node(*node).map(AsRef::as_ref))
         .filter(|node| matches!(node.state, NodeState::Up(_)))
         .collect();
-    if run.setup().system_kind() == SystemKind::Consul {
+    if run.setup().system == SystemKind::Consul {
         return running.iter().any(|node| {
             let accepts = |voter| {
                 running
@@ -42,14 +42,14 @@ pub(super) fn has_electable_node(run: &Run, connected: &[NodeId]) -> bool {
             node.configuration.is_voter(node.node) && is_quorum(&node.configuration, accepts)
         });
     }
-    if run.setup().system_kind() == SystemKind::Raft {
+    if run.setup().system == SystemKind::Raft {
         // Each node uses the latest configuration in its own log (§6).
         let runs = |node| running.iter().any(|other| other.node == node);
         return running
             .iter()
             .all(|node| is_quorum(&node.configuration, runs));
     }
-    if run.setup().system_kind() != SystemKind::Etcd {
+    if run.setup().system != SystemKind::Etcd {
         return 2 * running.len() > run.setup().nodes.into();
     }
     if is_settled_majority(run, &running) {

@@ -41,7 +41,7 @@ pub(super) fn random_client(random: &mut Pcg32, frame: &Frame) -> Vec<Action> {
     let mut actions = Vec::new();
     for call in calls {
         if call.is_call() {
-            actions.push(dial.action());
+            actions.push(Action::Dial(dial.clone()));
         }
         actions.push(call);
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::{Frame, NodeState, Run, StreamFrame};
 use glassraft_base::etcd_api::{KeyRange, PutRequest, Request};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::{Action, Dial, ProgramAction};
+use glassraft_world::{Action, ProgramAction};
 
 use super::faults::signal_clients;
 use super::requests::ask;
@@ -87,7 +87,7 @@ pub(super) fn stranded_client(run: &mut Run, majority: &[NodeId]) -> Option<Stri
 fn streams_with_endpoint_in(run: &Run, nodes: &[NodeId]) -> BTreeSet<RequestId> {
     let mut streams = BTreeSet::new();
     for (index, recorded) in run.recording().actions.iter().enumerate() {
-        if let Some(dial) = Dial::of(&recorded.action)
+        if let Action::Dial(dial) = &recorded.action
             && dial.endpoints.iter().any(|node| nodes.contains(node))
             && let Some((_, receipt)) = run.action(index + 1)
         {

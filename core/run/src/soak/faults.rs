@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 
 use crate::{Frame, NodeState, Run};
 use glassraft_base::{NodeId, NodeOptions};
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, Fault, Latency, LatencyShape, LinkChange,
     MessageFault, ProgramAction, SystemKind, TimeoutRange,
@@ -61,7 +61,7 @@ fn actions_of(fault: Fault, random: &mut Pcg32, run: &Run) -> Vec<Action> {
     };
     // This is from 20 ms to 20 s, which exceeds the timeouts of elections and of requests.
     let span_us = random.gen_range(20_000..40_000) << random.gen_range(0..10);
-    let gives_order = run.setup().system_kind() == SystemKind::Raft && random.gen_ratio(1, 3);
+    let gives_order = run.setup().system == SystemKind::Raft && random.gen_ratio(1, 3);
     match fault {
         Fault::Crash if random.gen_ratio(1, 7) => {
             let all = nodes_where(frame, |state| state != NodeState::Down);
@@ -96,7 +96,13 @@ fn actions_of(fault: Fault, random: &mut Pcg32, run: &Run) -> Vec<Action> {
         Fault::DuplicatedMessage => some_messages(random, frame, MessageFault::Duplicate),
         Fault::DelayedMessage => some_messages(random, frame, MessageFault::Delay(span_us)),
         Fault::HeldMessage if gives_order => {
-            vec![Order::hold(to, random.gen_range(1..=3)).at(node)]
+            vec![
+                Order::Hold {
+                    to,
+                    copies: random.gen_range(1..=3),
+                }
+                .at(node),
+            ]
         }
         Fault::HeldMessage => some_messages(random, frame, MessageFault::Hold),
         Fault::ForcedElection if gives_order => {
@@ -120,13 +126,10 @@ fn actions_of(fault: Fault, random: &mut Pcg32, run: &Run) -> Vec<Action> {
                 min_us: span_us,
                 max_us: 2 * span_us,
             });
-            vec![
-                TimeoutRange {
-                    node: Some(node),
-                    range,
-                }
-                .action(),
-            ]
+            vec![Action::TimeoutRange(TimeoutRange {
+                node: Some(node),
+                range,
+            })]
         }
         Fault::LeadershipTransfer => {
             Vec::from_iter(frame.leader().map(|leader| Action::TransferLeader {

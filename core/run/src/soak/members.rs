@@ -11,7 +11,7 @@ use glassraft_base::etcd_api::{
     MemberAddRequest, MemberPromoteRequest, MemberRemoveRequest, Request, member_id, peer_url,
 };
 use glassraft_base::{MAX_NODES, NodeId};
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, SystemKind};
 
 use super::requests::ask;
@@ -24,7 +24,7 @@ pub(super) fn random_membership(random: &mut Pcg32, run: &Run, node: NodeId) -> 
     let Some(leader) = run.frame().leader() else {
         return Vec::new();
     };
-    match run.setup().system_kind() {
+    match run.setup().system {
         SystemKind::Etcd => {}
         SystemKind::Raft => return vec![random_order(random, run, leader, node).at(leader.node)],
         _ => return Vec::new(),

@@ -41,16 +41,17 @@ use std::collections::BTreeMap;
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
-use crate::check::{Linearizability, RunObserver, classify};
+use crate::check::{Linearizability, RunObserver};
 use crate::{Recording, Run};
 use glassraft_base::etcd_api::StreamResponse;
 use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, NodeOptions, Role};
-use glassraft_raft::{Order, RuleChange, RuleChanges, Setting};
+use glassraft_raft::RuleChanges;
 use glassraft_redis::Process;
+use glassraft_world::orders::{Order, RuleChange, Setting};
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
     Action, ActionClass, DiskSetup, DurationRange, Event, EventId, EventKind, Latency,
-    LatencyShape, NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, SystemKind, Workload,
+    LatencyShape, NetworkSetup, NodeEvent, Setup, StreamEvent, SystemKind, Workload,
 };
 
 use absence::Absence;
@@ -84,8 +85,8 @@ const DISTURBANCES_PER_CLIENT: u32 = 8;
 /// The size of a soak.
 #[derive(Clone, Copy, Debug)]
 pub struct SoakOptions {
-    /// The system that runs, as far as a [`SystemId`] can say. Prefer [`Self::system_kind`] and [`Self::with_system`].
-    pub system: SystemId,
+    /// The system that runs.
+    pub system: SystemKind,
     /// The number of nodes; `None` for 1 to 7, depending on the seed, or the three of another system than
     /// etcd.
     pub nodes: Option<u8>,
@@ -99,26 +100,12 @@ impl SoakOptions {
     /// A soak of this many events, on a number of nodes that depends on the seed, in which no rule is broken.
     #[must_use]
     pub fn of_system(system: SystemKind, events: u64) -> Self {
-        let options = Self {
-            system: SystemId::Etcd,
+        Self {
+            system,
             nodes: None,
             events,
             broken_rules: BrokenRules::default(),
-        };
-        options.with_system(system)
-    }
-
-    /// The system that runs.
-    #[must_use]
-    pub fn system_kind(self) -> SystemKind {
-        self.system.kind_with(self.broken_rules)
-    }
-
-    /// Returns the options for a soak of another system. Call it after replacing the broken rules.
-    #[must_use]
-    pub fn with_system(mut self, system: SystemKind) -> Self {
-        (self.system, self.broken_rules) = system.id_with(self.broken_rules);
-        self
+        }
     }
 }
 
@@ -169,7 +156,7 @@ pub fn soak(seed: u64, options: SoakOptions) -> SoakReport {
 #[must_use]
 pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) -> SoakReport {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
-    let system = options.system_kind();
+    let system = options.system;
     let mut setup = match system {
         SystemKind::Etcd => random_setup(&mut random, options.nodes),
         SystemKind::Raft => Setup {
@@ -178,11 +165,12 @@ pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) 
         },
         other => random_setup_of(other, &mut random, options.nodes),
     };
+    setup.system = system;
     setup.options.broken_rules = options.broken_rules;
     // Lease reads need CheckQuorum.
     setup.options.check_quorum |= setup.options.breaks(BrokenRule::ReadByLease);
     let mut judged = JudgedRun {
-        run: Run::new(setup.with_system(system), seed).expect("random setups are valid"),
+        run: Run::new(setup, seed).expect("random setups are valid"),
         observer: RunObserver::new(),
         elections: 0,
         watched: 0,
@@ -236,8 +224,8 @@ impl JudgedRun {
         let mut disturbances = BTreeMap::new();
         let mut next_at = random.gen_range(0..MAX_PAUSE_US);
         let mut absence: Option<Absence> = None;
-        let has_moving_clients = self.run.setup().system_kind() == SystemKind::Etcd
-            && self.run.recording().seed % 4 >= 2;
+        let has_moving_clients =
+            self.run.setup().system == SystemKind::Etcd && self.run.recording().seed % 4 >= 2;
         while self.run.trace().len() < events && self.observer.first_violation().is_none() {
             let changed = self.advance((self.run.now() + STEP_US).min(next_at));
             if let Some(ongoing) = &mut absence {
@@ -278,8 +266,13 @@ impl JudgedRun {
 
     /// Takes those of the actions that are possible at this moment and within the system's model, and counts them.
     fn act(&mut self, mut actions: Vec<Action>) -> usize {
-        let system = self.run.setup().system_kind();
-        actions.retain(|action| !matches!(classify(system, action), ActionClass::OutsideModel(_)));
+        let system = self.run.setup().system;
+        actions.retain(|action| {
+            !matches!(
+                ActionClass::of(system, action),
+                ActionClass::OutsideModel(_)
+            )
+        });
         actions
             .into_iter()
             .filter_map(|action| self.run.act(action).ok())

@@ -82,7 +82,7 @@ enum Outcome {
 #[must_use]
 pub fn check_recovery(recording: &Recording) -> RecoveryReport {
     let mut report = RecoveryReport::default();
-    let system = recording.setup.system_kind();
+    let system = recording.setup.system;
     if recording.breaks_rules() || system != SystemKind::Etcd && write_command(system).is_none() {
         return report;
     }
@@ -180,10 +180,8 @@ fn members(run: &Run) -> Vec<NodeId> {
         .map(|node| node.node)
         // In the paper's Raft and in Consul, a node may act on a configuration that no other has heard of.
         .filter(|node| {
-            matches!(
-                run.setup().system_kind(),
-                SystemKind::Raft | SystemKind::Consul
-            ) || configuration.is_voter(*node)
+            matches!(run.setup().system, SystemKind::Raft | SystemKind::Consul)
+                || configuration.is_voter(*node)
                 || configuration.learners.contains(node)
         })
         .collect()
@@ -247,14 +245,14 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
         if run.now() >= next_write_at
             && has_leader(run.frame(), connected)
             && let Some(node) = asked.next()
-            && let Ok(write) = run.act(write_at(*node, run.setup().system_kind()))
+            && let Ok(write) = run.act(write_at(*node, run.setup().system))
         {
             writes.extend(write);
             next_write_at = run.now() + WRITE_TIMEOUT_US;
         }
         run.advance(run.now() + STEP_US);
         // A node may still crash in its next snapshot, because that order cannot be withdrawn, so crashed nodes are restarted.
-        if run.setup().system_kind() == SystemKind::Raft {
+        if run.setup().system == SystemKind::Raft {
             restart(run, connected);
         }
         if writes.iter().any(|write| has_succeeded(run, *write)) {

@@ -85,11 +85,10 @@ pub(super) fn repair_clocks(frame: &Frame) -> Vec<Action> {
         change: ClockChange::Rate(0),
     });
     rates
-        .chain([TimeoutRange {
+        .chain([Action::TimeoutRange(TimeoutRange {
             node: None,
             range: None,
-        }
-        .action()])
+        })])
         .collect()
 }
 

@@ -8,6 +8,7 @@ use glassraft_world::{
 };
 
 use super::escape::escape_bytes;
+use super::stored_words;
 use super::values::node_names;
 
 /// An action, as its name, its node and `name=value …`. Times are in µs.
@@ -72,9 +73,16 @@ pub(super) fn action_text(action: &Action) -> String {
         Action::CloseStream {
             stream: RequestId(id),
         } => format!("close stream={id}"),
-        Action::StartProgram { node, words } => {
-            format!("start-program {node} {}", words_text(words))
-        }
+        Action::StartProgram { node, words } => command_line_text(*node, words),
+        Action::Order { .. }
+        | Action::Reseed { .. }
+        | Action::NewCluster { .. }
+        | Action::TimeoutRange(_)
+        | Action::Dial(_)
+        | Action::Memo { .. } => command_line_text(
+            action.node(),
+            &stored_words::write(action).unwrap_or_default(),
+        ),
         Action::Program {
             program: RequestId(id),
             input,
@@ -95,6 +103,10 @@ pub(super) fn action_text(action: &Action) -> String {
             config.snapshot.len()
         ),
     }
+}
+
+fn command_line_text(node: NodeId, words: &[String]) -> String {
+    format!("start-program {node} {}", words_text(words))
 }
 
 /// The words of a command line, each without blanks.

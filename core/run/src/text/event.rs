@@ -10,6 +10,7 @@ use glassraft_world::{
 
 use super::action::{action_text, words_text};
 use super::escape::escape_bytes;
+use super::stored_words;
 use super::stream::{stream_request_text, stream_response_text};
 use super::values::{
     configuration_text, deadline_text, entry_with_position, node_or_dash, packet_text,
@@ -204,7 +205,7 @@ fn write_program_event(out: &mut impl EventWriter, program: u64, event: &Program
         ProgramEvent::Started(_) => "program-started",
         ProgramEvent::Prompted(_) => "prompted",
         ProgramEvent::Typed(_) => "typed",
-        ProgramEvent::Printed(_) => "printed",
+        ProgramEvent::Printed(_) | ProgramEvent::Moved(_) => "printed",
         ProgramEvent::Paused => "program-paused",
         ProgramEvent::Resumed => "program-resumed",
         ProgramEvent::Ended(_) => "program-ended",
@@ -222,6 +223,12 @@ fn write_program_event(out: &mut impl EventWriter, program: u64, event: &Program
                 out.field("outcome", outcome.name());
             }
             out.value("text", escape_bytes(output.text.as_bytes()));
+        }
+        ProgramEvent::Moved(moved) => {
+            out.value(
+                "text",
+                escape_bytes(stored_words::write_move(*moved).as_bytes()),
+            );
         }
         ProgramEvent::Paused | ProgramEvent::Resumed => {}
         ProgramEvent::Ended(exit) => out.field("exit", exit),

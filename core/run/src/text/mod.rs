@@ -9,6 +9,7 @@ mod escape;
 mod event;
 mod fields;
 mod hash;
+pub mod stored_words;
 mod stream;
 mod values;
 

@@ -13,7 +13,6 @@ const TAR_BLOCK_BYTES: usize = 512;
 
 /// How a file is packed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Packing {
     /// Compressed with gzip.
     Gzip,

@@ -9,7 +9,6 @@ use super::outline::Outline;
 
 /// The state of a backup's file. The four sizes add up to the size of the file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Storage {
     /// The keys that exist, with their latest values.
     pub current_bytes: u64,

@@ -20,6 +20,7 @@ use glassraft_base::etcd_api::gateway::{stream_request_json, stream_response_jso
 use glassraft_base::etcd_api::{Error, KeyValue, Operation, Response, StreamRequest, Version};
 use glassraft_base::{Micros, NodeId};
 use glassraft_run::systems::message_name;
+use glassraft_run::text::stored_words;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, Event, EventId, EventKind, LeaseDeadline, NodeEvent, Outcome, Packet, ProgramEvent,
@@ -146,6 +147,10 @@ fn describe_program_event(program: u64, event: &ProgramEvent) -> (&'static str, 
                 "text": output.text,
                 "outcome": output.outcome.map(Outcome::name),
             }),
+        ),
+        ProgramEvent::Moved(moved) => (
+            "printed",
+            json!({"program": program, "text": stored_words::write_move(*moved), "outcome": null}),
         ),
         ProgramEvent::Paused => ("program_paused", json!({"program": program})),
         ProgramEvent::Resumed => ("program_resumed", json!({"program": program})),

@@ -107,7 +107,9 @@ impl<W: Write> Writer<'_, W> {
                 ProgramEvent::Started(_) => self.request(id, event, "b", program.0),
                 ProgramEvent::Ended(_) => self.request(id, event, "e", program.0),
                 ProgramEvent::Typed(_) => self.instant(id, event, *node, "typed"),
-                ProgramEvent::Printed(_) => self.instant(id, event, *node, "printed"),
+                ProgramEvent::Printed(_) | ProgramEvent::Moved(_) => {
+                    self.instant(id, event, *node, "printed")
+                }
                 ProgramEvent::Prompted(_) | ProgramEvent::Paused | ProgramEvent::Resumed => Ok(()),
             },
         }

@@ -16,6 +16,7 @@ use glassraft_base::etcd_api::gateway::{
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, Request, RestoreConfig, StreamRequest};
 use glassraft_base::json::{self, Number64};
 use glassraft_base::{NodeId, RequestId};
+use glassraft_run::text::stored_words;
 use glassraft_world::Action;
 
 use super::request::{
@@ -161,6 +162,10 @@ impl From<Action> for FileAction {
                 token: config.token,
                 snapshot: Text(config.snapshot),
             },
+            _ if let Some(words) = stored_words::write(&action) => {
+                let node = action.node();
+                return Self::Plain(Action::StartProgram { node, words });
+            }
             plain => return Self::Plain(plain),
         })
     }
@@ -188,6 +193,9 @@ impl TryFrom<FileAction> for Action {
 
     fn try_from(file: FileAction) -> Result<Self, UnmarshalError> {
         let short = match file {
+            FileAction::Plain(Action::StartProgram { node, words }) => {
+                return Ok(stored_words::read(node, words));
+            }
             FileAction::Plain(action) => return Ok(action),
             FileAction::Short(short) => short,
         };

@@ -265,7 +265,7 @@ pub(crate) fn write_with_actions(
         }
     }
     writeln!(out, "  \"setup\": {{")?;
-    let system = recording.setup.system_kind();
+    let system = recording.setup.system;
     if system != SystemKind::Etcd {
         writeln!(out, "    \"system\": {},", to_json(&system))?;
     }

@@ -2,6 +2,7 @@
 
 use glassraft_base::etcd_api::{RestoreConfig, StreamRequest};
 use glassraft_base::{NodeId, RequestId};
+use glassraft_run::text::stored_words;
 use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MAX_WORDS, MaelstromOptions,
     ProgramAction, Workload,
@@ -99,6 +100,15 @@ impl ActionWriter {
             Action::CloseStream { stream } => WireAction::CloseStream(stream.0),
             Action::StartProgram { node, words } => {
                 WireAction::StartProgram(*node, self.add_words(words))
+            }
+            Action::Order { .. }
+            | Action::Reseed { .. }
+            | Action::NewCluster { .. }
+            | Action::TimeoutRange(_)
+            | Action::Dial(_)
+            | Action::Memo { .. } => {
+                let words = stored_words::write(action).unwrap_or_default();
+                WireAction::StartProgram(action.node(), self.add_words(&words))
             }
             Action::Program { program, input } => {
                 let input = match input {
@@ -257,10 +267,7 @@ impl<'a> ActionReader<'a> {
             WireAction::CloseStream(stream) => Action::CloseStream {
                 stream: RequestId(stream),
             },
-            WireAction::StartProgram(node, words) => Action::StartProgram {
-                node,
-                words: self.words(&words)?,
-            },
+            WireAction::StartProgram(node, words) => stored_words::read(node, self.words(&words)?),
             WireAction::Program(program, input) => Action::Program {
                 program: RequestId(program),
                 input: self.input(input)?,

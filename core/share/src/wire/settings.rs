@@ -76,7 +76,7 @@ pub(super) fn of_setup(setup: &Setup) -> Vec<Setting> {
         u64::from(*bandwidth_bytes_per_s),
         sync.min_us,
         sync.max_us,
-        system_number(setup.system_kind()),
+        system_number(setup.system),
     ];
     let mut settings = differences(&values, 1);
     settings.extend(of_options(options));
@@ -138,8 +138,8 @@ fn differences(values: &[u64], first: u8) -> Vec<Setting> {
 pub(super) fn to_setup(settings: &[Setting], behaviour: Behaviour) -> Result<Setup, DecodeError> {
     let values = Values::new(settings)?;
     let system = to_system(values.get(11)).ok_or(DecodeError::Setting { number: 11 })?;
-    let setup = Setup {
-        system: system.to_system_id(),
+    Ok(Setup {
+        system,
         nodes: values.narrow(1)?,
         network: NetworkSetup {
             latency: Latency {
@@ -160,8 +160,7 @@ pub(super) fn to_setup(settings: &[Setting], behaviour: Behaviour) -> Result<Set
         },
         options: values.options()?,
         behaviour,
-    };
-    Ok(setup.with_system(system))
+    })
 }
 
 /// The options with these settings.

@@ -4,8 +4,7 @@ use glassraft_base::etcd_api::Error;
 use glassraft_base::{Clock, NodeId, RequestId};
 use glassraft_world::raft_log::EntryPool;
 use glassraft_world::{
-    Action, ActionError, Dial, NewCluster, NodeHost, Parts, ProgramAction, ProgramHandler, Reseed,
-    Setup, System, TimeoutRange, World, founded_cluster,
+    Action, ActionError, NodeHost, Parts, ProgramAction, ProgramHandler, Setup, System, World,
 };
 
 use super::Etcd;
@@ -90,20 +89,21 @@ impl System for Etcd {
             Action::Options { node, options } => check_options(world, *node, options),
             Action::Join { node } => check_join(world, *node),
             Action::Restore { node, config } => check_restore(world, *node, config),
-            _ if let Some(config) = founded_cluster(action) => {
-                check_new_cluster(world, action.node(), &config)
+            Action::NewCluster { node, cluster } => {
+                check_new_cluster(world, *node, &cluster.config(*node))
             }
             Action::Reconfigure {
                 node,
                 voters,
                 learners,
             } => check_reconfigure(world, *node, voters, learners),
-            _ if Reseed::of(action).is_some() || Dial::of(action).is_some() => Ok(()),
-            _ => {
-                let order = TimeoutRange::of(action).ok_or(ActionError::NotSupported)?;
+            Action::Reseed { .. } => Ok(()),
+            Action::Dial(dial) => dial.check(),
+            Action::TimeoutRange(timeouts) => {
                 world.member(action.node())?;
-                order.check()
+                timeouts.check()
             }
+            _ => Err(ActionError::NotSupported),
         }
     }
 
@@ -119,7 +119,7 @@ impl System for Etcd {
                     world, node, request, timeout_us, None, caller,
                 ));
             }
-            Action::StartProgram { .. } => world.environment.clients.dial = Dial::of(&action),
+            Action::Dial(dial) => world.environment.clients.dial = Some(dial),
             Action::WithToken { token, action } => {
                 world.environment.clients.caller.token = Some(token.into());
                 let id = Self::call(world, *action);
@@ -167,12 +167,10 @@ impl System for Etcd {
                 world.members[node.index()].set_options((**options).clone());
             }
             Action::Join { node } => join(world, *node),
-            _ if let Some(config) = founded_cluster(action) => found_cluster(
-                world,
-                action.node(),
-                &config,
-                NewCluster::of(action).as_ref(),
-            ),
+            Action::Restore { node, config } => found_cluster(world, *node, config, None),
+            Action::NewCluster { node, cluster } => {
+                found_cluster(world, *node, &cluster.config(*node), Some(cluster));
+            }
             Action::Reconfigure {
                 node,
                 voters,
@@ -181,8 +179,8 @@ impl System for Etcd {
                 let (member, mut host) = world.member_and_host(*node);
                 member.reconfigure(voters, learners, &mut host);
             }
-            _ if let Some(order) = Reseed::of(action) => world.reseed(order, Member::reseed),
-            _ if let Some(order) = TimeoutRange::of(action) => {
+            Action::Reseed { number } => world.reseed(*number, Member::reseed),
+            Action::TimeoutRange(order) => {
                 for node in order.nodes(world.members.len()) {
                     let (member, mut host) = world.member_and_host(node);
                     member.set_timeout_range(order.range, &mut host);

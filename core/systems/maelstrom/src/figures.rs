@@ -29,6 +29,7 @@ pub enum Figure {
 }
 
 impl Figure {
+    /// All variants, in the order in which they are shown.
     pub const ALL: [Self; 3] = [Self::Messages, Self::MedianLatency, Self::MaxLatency];
 
     /// The figure's name in conditions.

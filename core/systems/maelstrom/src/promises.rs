@@ -155,21 +155,18 @@ impl ProgramChecker {
     }
 
     /// Whether a response has shown that the program is a key-value store.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_store(&self) -> bool {
         self.is_store
     }
 
     /// Whether the program has accepted an `add`, and has shown no sign of being a key-value store.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_counter(&self) -> bool {
         self.has_added && !self.is_store
     }
 
     /// Whether transactions are waiting for the next batch, or for [`Self::conclude`].
-    #[doc(hidden)]
     #[must_use]
     pub fn has_backlog(&self) -> bool {
         self.transactions.has_backlog()
@@ -198,14 +195,12 @@ impl ProgramChecker {
 
     /// Whether the first violation of [`Promise::Availability`], at this event, is due to a malformed reply, which no
     /// busy computer can cause.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_malformed(&self, violation: EventId) -> bool {
         self.malformed == Some(violation)
     }
 
     /// Whether a promise is [undecided](Self::undecided) because a node has answered no final read.
-    #[doc(hidden)]
     #[must_use]
     pub fn lacks_final_read(&self, promise: Promise) -> bool {
         self.answers.unread.contains(&promise)

@@ -84,7 +84,6 @@ impl Report {
     }
 
     /// The role, if it is one of Raft's.
-    #[doc(hidden)]
     pub fn raft_role(&self) -> Option<Role> {
         Some(match self.role.as_deref()? {
             "leader" => Role::Leader,

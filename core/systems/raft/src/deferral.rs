@@ -1,19 +1,7 @@
 //! Duties that a node puts off. The paper does not say how soon a node carries them out, so a table may catch it
 //! between two of them.
 
-/// What a node is told to put off, in addition to what it already does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Deferral {
-    /// The node applies nothing beyond this index.
-    Applying(u64),
-    /// As a leader, the node does not raise its commitIndex.
-    Committing,
-    /// As a leader, the node leaves a joint configuration only when it is told to.
-    Finishing,
-    /// From its next step on, the node puts off nothing.
-    Nothing,
-}
+use glassraft_world::orders::Deferral;
 
 /// All that a node puts off.
 #[derive(Clone, Copy, Debug, Default)]

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use raft::eraftpb::Entry;
 
+use crate::table_row::command_of;
 use glassraft_base::NodeId;
 use glassraft_world::World;
+use glassraft_world::orders::Request;
 
 use crate::log::Snapshot;
 use crate::name::PaperRaft;
-use crate::order::Request;
 use crate::rpc::{Body, Rpc};
 use crate::store::{Proposal, RaftContents, TABLE_KEYS};
 
@@ -77,7 +78,7 @@ fn command_in_table(world: &World<PaperRaft>, index: u64, term: u64) -> Vec<u8> 
         .iter()
         .filter_map(|member| member.machine()?.row.as_ref());
     match rows.find(|row| (1..).zip(&row.log).any(|entry| entry == (index, &term))) {
-        Some(row) => row.command(index, term),
+        Some(row) => command_of(row, index, term),
         None => Proposal::made_up(index, term).encode(),
     }
 }

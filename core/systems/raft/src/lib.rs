@@ -14,7 +14,7 @@
 //! - `candidate.rs`, `replication.rs`: whom a candidate asks, and when a leader sends what;
 //! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
-//! - `settings.rs`, `order.rs`, `order_words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
+//! - `settings.rs`, `deferral.rs`, `operator.rs`: the variants, and what the user's [orders](glassraft_world::orders) do;
 //! - `table_row.rs`, `hand_made.rs`, `manual_mode.rs`: the rows of tables, hand-made messages, and what a node does only when told to;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
@@ -41,8 +41,6 @@ mod membership;
 mod name;
 mod node;
 mod operator;
-mod order;
-mod order_words;
 mod queries;
 mod replication;
 mod reporting;
@@ -57,21 +55,19 @@ mod system;
 mod table_row;
 mod timers;
 
-pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
+pub use changes::{Leftovers, RuleChanges};
 pub use commands::{command_in, is_local_read, is_request_name, redirection_in};
 pub use configuration::{configuration_of, decode_configuration, has_majority};
-pub use deferral::Deferral;
 pub use node::inspect;
-pub use order::{Order, Request};
 pub use rpc::answers_snapshot;
-pub use settings::{Setting, Settings};
+pub use settings::Settings;
 pub use status::{PendingQuery, SnapshotInfo};
 pub use stepper::{
     EntryId, Envelope, Input, Members, NodeSet, NodeState, Reaction, Room, SnapshotId, SteppedNode,
     Stepper,
 };
 pub use store::{RaftContents, TABLE_KEYS};
-pub use table_row::LoadedNode;
+pub use table_row::load_order;
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
 

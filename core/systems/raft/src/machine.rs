@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Clock, Configuration, Micros, NodeId};
+use glassraft_world::orders::LoadedNode;
 use glassraft_world::{DurationRange, RandomPurpose, RandomStream, Setup};
 
 use crate::deferral::Deferred;
 use crate::settings::Settings;
 use crate::store::RaftContents;
-use crate::table_row::LoadedNode;
 
 /// What a node has apart from its log and its memory. It survives a crash.
 #[derive(Clone, Debug)]

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_world::NodeEvent;
+use glassraft_world::orders::LoadedNode;
 use glassraft_world::raft_log::Entries;
 
 use crate::adjusted::Adjusted;
@@ -9,7 +10,6 @@ use crate::log::Shortening;
 use crate::rpc::{Body, Rpc};
 use crate::server::{Host, Server};
 use crate::store::{Proposal, shown};
-use crate::table_row::LoadedNode;
 
 impl Server {
     /// Puts a node that has done nothing yet into the state of a table's row.

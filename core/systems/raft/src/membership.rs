@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_world::{ActionError, NodeEvent, Ruling, ensure, ensure_valid};
-
-use crate::changes;
-use crate::changes::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     ChangeBeforeOwnCommit, HearRemovedNodes, LeaveJointEarly, OverlapChanges, ResignBeforeCommit,
     StandOnlyAsMember, SwitchDirectly,
 };
+use glassraft_world::{ActionError, NodeEvent, Ruling, ensure, ensure_valid};
+
+use crate::changes;
 use crate::configuration::{encode, is_joint, of_members};
 use crate::replication::Occasion;
 use crate::rpc::Rpc;

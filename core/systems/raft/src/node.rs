@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use raft::eraftpb::{Entry, HardState};
 
+use crate::table_row::command_of;
 use glassraft_base::{Clock, HaltReason, Micros, NodeId, Role};
+use glassraft_world::orders::LoadedNode;
 use glassraft_world::{Node, PeerProgress};
 
 use crate::adjusted::Adjusted;
@@ -18,7 +20,6 @@ use crate::name::PaperRaft;
 use crate::rpc::Rpc;
 use crate::server::{Host, Server};
 use crate::store::RaftContents;
-use crate::table_row::LoadedNode;
 
 /// A node. Exactly one of its two fields is set.
 #[derive(Clone)]
@@ -90,7 +91,7 @@ impl RaftNode {
         let made_up = (1..).zip(&row.log).map(|(index, &term)| Entry {
             index,
             term,
-            data: row.command(index, term).into(),
+            data: command_of(row, index, term).into(),
             ..Entry::default()
         });
         let state = HardState {
@@ -129,7 +130,6 @@ impl RaftNode {
 
 /// What a node of the world really holds, for tests that compare a frame with it; `None` for a node of another system.
 /// The terms that it has discarded are 0.
-#[doc(hidden)]
 #[must_use]
 pub fn inspect(node: &dyn Any) -> Option<LoadedNode> {
     let node: &RaftNode = node.downcast_ref()?;

@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use glassraft_base::{Change, Micros, NodeId, Role, TimerKind};
+use glassraft_world::orders::{LoadedNode, Order, Request, Setting};
 use glassraft_world::{
     ActionError, DurationRange, Node as _, NodeEvent, World, ensure, ensure_valid,
 };
@@ -16,11 +17,8 @@ use crate::configuration::{is_joint, of_members};
 use crate::hand_made::rpc_of;
 use crate::membership::MemberChange;
 use crate::name::PaperRaft;
-use crate::order::{Order, Request};
 use crate::replication::Occasion;
 use crate::server::Server;
-use crate::settings::Setting;
-use crate::table_row::LoadedNode;
 
 /// The highest term or index in an order. The refusals below repeat these limits in words.
 const MAX_NUMBER: u64 = 1_000_000;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeContents as _, NodeId};
-use glassraft_world::{Note, Ruling};
-
-use crate::changes::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     self, CountEarlierHeartbeats, ReadBeforeOwnCommit, ReadWithoutConfirmation,
 };
+use glassraft_world::{Note, Ruling};
+
 use crate::client::{Answer, ClientRequest};
 use crate::configuration::has_majority;
 use crate::replication::Occasion;

@@ -26,10 +26,11 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{Message as _, NodeEvent, NodeHost, Note, PeerProgress, Ruling};
 
 use crate::adjusted::{Adjusted, Decision};
-use crate::changes::{self, RuleChange};
+use crate::changes::{self};
 use crate::client::{Answer, ClientRequest, Heard};
 use crate::machine::Machine;
 use crate::name::PaperRaft;

@@ -1,77 +1,8 @@
-//! The variants of the algorithm that courses use, and the switches with which a user takes over from the nodes.
+//! The settings that are in force in a cluster.
 
-use std::fmt;
+use glassraft_world::orders::{RuleChange, Setting};
 
-use crate::changes::{RuleChange, RuleChanges};
-
-/// A change of the [`Settings`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Setting {
-    /// Whether a new leader appends a no-op entry (§8).
-    NoOp(bool),
-    /// Whether a rejection lets the leader back up by a whole term, as in MIT's course 6.824.
-    FastBackUp(bool),
-    /// The maximum number of entries in one AppendEntries, 1 to 1000; `None` for as many as fit 64 KiB.
-    MaxEntries(Option<u32>),
-    /// Whether the election timers run. Without them, a node stands only when it is told to.
-    Timers(bool),
-    /// Whether leaders send AppendEntries by themselves, and not only when they are told to.
-    Sending(bool),
-    /// From now on, all nodes get a rule wrong in this way.
-    Break(RuleChange),
-    /// From now on, the nodes no longer get a rule wrong in this way.
-    Keep(RuleChange),
-    /// After how many applied entries a node takes a snapshot by itself (§7); `None` for never.
-    SnapshotEntries(#[doc(hidden)] Option<u32>),
-    /// Whether leaders answer reads without a log entry (§8).
-    ReadIndex(#[doc(hidden)] bool),
-    /// The exact time between two heartbeats, in µs; `None` for the ticks of the setup.
-    Heartbeat(#[doc(hidden)] Option<u32>),
-}
-
-impl Setting {
-    /// Reads what [`Display`](fmt::Display) has written.
-    pub(crate) fn read(name: &str, value: &str) -> Option<Self> {
-        Some(match (name, value) {
-            ("no-op", "on" | "off") => Self::NoOp(value == "on"),
-            ("fast-back-up", "on" | "off") => Self::FastBackUp(value == "on"),
-            ("timers", "on" | "off") => Self::Timers(value == "on"),
-            ("sending", "on" | "off") => Self::Sending(value == "on"),
-            ("max-entries", "off") => Self::MaxEntries(None),
-            ("max-entries", _) => Self::MaxEntries(Some(value.parse().ok()?)),
-            ("snapshot-entries", "off") => Self::SnapshotEntries(None),
-            ("snapshot-entries", _) => Self::SnapshotEntries(Some(value.parse().ok()?)),
-            ("read-index", "on" | "off") => Self::ReadIndex(value == "on"),
-            ("heartbeat-us", "off") => Self::Heartbeat(None),
-            ("heartbeat-us", _) => Self::Heartbeat(Some(value.parse().ok()?)),
-            ("break", _) => Self::Break(RuleChange::from_name(value)?),
-            ("keep", _) => Self::Keep(RuleChange::from_name(value)?),
-            _ => return None,
-        })
-    }
-}
-
-impl fmt::Display for Setting {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (name, is_on) = match *self {
-            Self::NoOp(is_on) => ("no-op", is_on),
-            Self::FastBackUp(is_on) => ("fast-back-up", is_on),
-            Self::Timers(is_on) => ("timers", is_on),
-            Self::Sending(is_on) => ("sending", is_on),
-            Self::MaxEntries(None) => ("max-entries", false),
-            Self::MaxEntries(Some(count)) => return write!(f, "max-entries {count}"),
-            Self::SnapshotEntries(None) => ("snapshot-entries", false),
-            Self::SnapshotEntries(Some(count)) => return write!(f, "snapshot-entries {count}"),
-            Self::ReadIndex(is_on) => ("read-index", is_on),
-            Self::Heartbeat(None) => ("heartbeat-us", false),
-            Self::Heartbeat(Some(span_us)) => return write!(f, "heartbeat-us {span_us}"),
-            Self::Break(change) => return write!(f, "break {change}"),
-            Self::Keep(change) => return write!(f, "keep {change}"),
-        };
-        write!(f, "{name} {}", if is_on { "on" } else { "off" })
-    }
-}
+use crate::changes::RuleChanges;
 
 /// The settings of a cluster. The default is Figure 2 as it is printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -135,21 +66,18 @@ impl Settings {
     }
 
     /// After how many applied entries a node takes a snapshot by itself ([`Setting::SnapshotEntries`]).
-    #[doc(hidden)]
     #[must_use]
     pub fn snapshot_entries(self) -> Option<u32> {
         self.snapshot_entries
     }
 
     /// Whether leaders answer reads without a log entry ([`Setting::ReadIndex`]).
-    #[doc(hidden)]
     #[must_use]
     pub fn read_index(self) -> bool {
         self.read_index
     }
 
     /// The exact time between two heartbeats in µs, if the user has given one ([`Setting::Heartbeat`]).
-    #[doc(hidden)]
     #[must_use]
     pub fn heartbeat_us(self) -> Option<u32> {
         self.heartbeat_us

@@ -5,9 +5,11 @@
 
 use std::rc::Rc;
 
+use glassraft_world::orders::RuleChange::{
+    ShortenBeforeSaving, SkipSnapshotState, SnapshotUncommitted,
+};
 use glassraft_world::{ActionError, NodeEvent, RestoredState, Ruling, ensure_valid};
 
-use crate::changes::RuleChange::{ShortenBeforeSaving, SkipSnapshotState, SnapshotUncommitted};
 use crate::log::{Shortening, Snapshot};
 use crate::server::{Host, Server};
 

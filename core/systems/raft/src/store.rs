@@ -154,42 +154,36 @@ impl RaftContents {
     }
 
     /// The snapshot on the node's disk.
-    #[doc(hidden)]
     #[must_use]
     pub fn snapshot(&self) -> Option<&SnapshotInfo> {
         self.status.snapshot.as_ref()
     }
 
     /// The term of the last entry that the node has discarded for a snapshot, or 0.
-    #[doc(hidden)]
     #[must_use]
     pub fn term_before_log(&self) -> u64 {
         self.status.term_before_log
     }
 
     /// The index of the entry or the snapshot that holds the node's configuration; 0 for the initial one.
-    #[doc(hidden)]
     #[must_use]
     pub fn configuration_index(&self) -> u64 {
         self.status.configuration_index
     }
 
     /// The read-only queries that wait at a leader, oldest first.
-    #[doc(hidden)]
     #[must_use]
     pub fn queries(&self) -> &[PendingQuery] {
         &self.status.queries
     }
 
     /// Whether votedFor is empty on a node that, by a changed rule, clears it within a term.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_cleared_vote(&self) -> bool {
         self.status.has_cleared_vote
     }
 
     /// The state machine alone, which is equal on all nodes that have applied the same entries.
-    #[doc(hidden)]
     #[must_use]
     pub fn state(&self) -> Self {
         self.with_status(Rc::default())

@@ -2,16 +2,13 @@
 
 use glassraft_base::{Clock, NodeId};
 use glassraft_world::raft_log::EntryPool;
-use glassraft_world::{
-    Action, ActionError, Parts, Reseed, Setup, System, TimeoutRange, World, ensure_valid,
-};
+use glassraft_world::{Action, ActionError, Parts, Setup, System, World, ensure_valid};
 
 use crate::client::{self, Client, ClientRequest, Cluster, Heard, Timer};
 use crate::machine::Machine;
 use crate::name::PaperRaft;
 use crate::node::RaftNode;
 use crate::operator;
-use crate::order::Order;
 use crate::rpc::Rpc;
 use crate::server::Host;
 
@@ -63,36 +60,35 @@ impl System for PaperRaft {
                     "at least the minimum timeout (10 ticks by default) and less than twice that",
                 )
             }
-            _ if Reseed::of(action).is_some() => Ok(()),
-            _ if let Some(order) = TimeoutRange::of(action) => {
+            Action::Reseed { .. } => Ok(()),
+            Action::TimeoutRange(timeouts) => {
                 world.member(action.node())?;
-                order.check()
+                timeouts.check()
             }
-            _ => {
-                let order = Order::of(action).ok_or(ActionError::NotSupported)?;
-                operator::check(world, action.node(), &order)
-            }
+            Action::Order { node, order } => operator::check(world, *node, order),
+            _ => Err(ActionError::NotSupported),
         }
     }
 
     fn execute(world: &mut World<Self>, action: &Action) {
-        if let Some(order) = Reseed::of(action) {
-            return world.reseed(order, RaftNode::reseed);
-        }
-        if let Some(order) = TimeoutRange::of(action) {
-            for node in order.nodes(world.members.len()) {
-                operator::set_timeouts(world, node, Vec::new(), order.range);
+        match action {
+            Action::Reseed { number } => world.reseed(*number, RaftNode::reseed),
+            Action::TimeoutRange(timeouts) => {
+                for node in timeouts.nodes(world.members.len()) {
+                    operator::set_timeouts(world, node, Vec::new(), timeouts.range);
+                }
             }
-            return;
+            Action::Order { node, order } => operator::execute(world, *node, order.clone()),
+            Action::ElectionTimeout { node, ticks } => {
+                let (member, mut host) = world.member_and_host(*node);
+                member.step(&mut host, |server, host| server.set_timeout(*ticks, host));
+            }
+            Action::Campaign { node } => {
+                let (member, mut host) = world.member_and_host(*node);
+                member.step(&mut host, |server, host| server.stand(|_| true, host));
+            }
+            _ => {}
         }
-        if let Some(order) = Order::of(action) {
-            return operator::execute(world, action.node(), order);
-        }
-        let (member, mut host) = world.member_and_host(action.node());
-        member.step(&mut host, |server, host| match action {
-            Action::ElectionTimeout { ticks, .. } => server.set_timeout(*ticks, host),
-            _ => server.stand(|_| true, host),
-        });
     }
 
     fn start_operation(world: &mut World<Self>, client: u32) {

@@ -171,7 +171,6 @@ impl Gradebook {
     }
 
     /// The grade of each student, for a platform's gradebook.
-    #[doc(hidden)]
     #[must_use]
     pub fn results(&self) -> Results {
         let mut roster = self.roster.clone();

@@ -42,7 +42,6 @@ impl Status {
 
 /// The mark for one part.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mark {
     /// The points earned; `None` if the part was not attempted, or cannot be judged.
     pub points: Option<Points>,
@@ -54,7 +53,6 @@ pub struct Mark {
 
 /// A row in the table of marks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StudentMarks {
     /// The line of the input.
     pub line: usize,

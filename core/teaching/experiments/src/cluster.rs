@@ -5,8 +5,9 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_logs::{Row, Table};
-use glassraft_raft::{Order, Setting};
+use glassraft_raft::load_order;
 use glassraft_run::{RecordedAction, Run};
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Action, DiskChange, Event, LinkChange, Setup, Simulation, SystemKind};
 
 use crate::settings::Settings;
@@ -75,7 +76,7 @@ impl Opening {
                     .with_match_index(peer, Some(1))
             });
         let rows = [leader].into_iter().chain(nodes().skip(1).map(row));
-        let load = Table::of_rows(rows.collect(), 1).and_then(|table| Order::load(&table));
+        let load = Table::of_rows(rows.collect(), 1).and_then(|table| load_order(&table));
         self.set(Setting::Sending(false));
         self.set(Setting::Heartbeat(heartbeat_us.try_into().ok()));
         self.actions

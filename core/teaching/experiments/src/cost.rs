@@ -1,7 +1,7 @@
 //! The writes and reads whose cost is compared.
 
 use glassraft_base::NodeId;
-use glassraft_raft::Setting;
+use glassraft_world::orders::Setting;
 
 use crate::cluster::{Cluster, FIRST_LEADER, Opening};
 use crate::request;

@@ -1,7 +1,7 @@
 //! One failover: the leader crashes, and the others elect a new one.
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_raft::{Order, Setting};
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{Action, Event, EventKind, NodeEvent, TimeoutRange};
 
 use crate::cluster::{Cluster, FIRST_LEADER, FIRST_TERM, Opening, scrambled};
@@ -46,7 +46,7 @@ pub(crate) fn opening(settings: &Settings) -> Opening {
     let range = Some(settings.timeout.range());
     opening
         .actions
-        .push(TimeoutRange { node: None, range }.action());
+        .push(Action::TimeoutRange(TimeoutRange { node: None, range }));
     let crashes = NodeId::first(settings.down)
         .skip(1)
         .map(|node| Action::Crash { node });

@@ -4,7 +4,7 @@
 //! in the tick after a request therefore belongs to it, and no delay causes an election or a retry.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_raft::Setting;
+use glassraft_world::orders::Setting;
 use glassraft_world::{Action, EventKind, ProgramEvent, TimeoutRange};
 
 use crate::cluster::{Cluster, Opening};
@@ -33,13 +33,10 @@ pub(crate) fn opening(settings: &Settings, delay: impl Fn(NodeId, NodeId) -> Spa
     opening.load(2 * tick_us, |_| 1);
     if settings.delay.min_us == 0 || settings.distance_us == 0 {
         // The first message on an instant link takes 1 µs, unless an order about timeouts has asked for exact times.
-        opening.actions.push(
-            TimeoutRange {
-                node: None,
-                range: None,
-            }
-            .action(),
-        );
+        opening.actions.push(Action::TimeoutRange(TimeoutRange {
+            node: None,
+            range: None,
+        }));
     }
     opening.set(Setting::Sending(true));
     opening

@@ -35,7 +35,7 @@ fn keeps(leader: &NodeFrame, entry: &LogEntry) -> Option<bool> {
 impl<'a> Fate<'a> {
     pub(super) fn new(write: &'a Write, setup: &Setup) -> Self {
         // The clients of etcd never repeat a write that may have been appended.
-        let tries = write.entry.is_none() || setup.system_kind() == SystemKind::Raft;
+        let tries = write.entry.is_none() || setup.system == SystemKind::Raft;
         let deadline = match write.client {
             Some(_) => Micros::MAX,
             None => write.began_at + setup.options.request_timeout_us(),

@@ -35,10 +35,7 @@ impl FuturesQuestion {
     /// The questions that fit a frame of a run, and the story that is told there.
     #[must_use]
     pub fn offered(run: &Run, frame: &Frame, story: Option<&Story>) -> Vec<Self> {
-        let is_raft = matches!(
-            run.setup().system_kind(),
-            SystemKind::Etcd | SystemKind::Raft
-        );
+        let is_raft = matches!(run.setup().system, SystemKind::Etcd | SystemKind::Raft);
         if !is_raft || !frame.raft_settings().timers() {
             return Vec::new();
         }

@@ -2,8 +2,9 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::survival::NoReturn;
-use glassraft_raft::{Order, has_majority};
+use glassraft_raft::has_majority;
 use glassraft_run::Run;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, DiskChange, founded_cluster};
 
 use super::question::Write;
@@ -89,6 +90,6 @@ fn breaks_assumptions(write: &Write, run: &Run) -> bool {
             {
                 taken.at >= write.began_at
             }
-            action => matches!(Order::of(action), Some(Order::Hand { .. })),
+            action => matches!(action.order(), Some(Order::Hand { .. })),
         })
 }

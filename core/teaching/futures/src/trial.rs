@@ -3,7 +3,7 @@
 use glassraft_base::{Micros, Role};
 use glassraft_experiments::Trials;
 use glassraft_run::{Frame, Run};
-use glassraft_world::{Action, EventKind, NodeEvent, Reseed, Setup, Simulation};
+use glassraft_world::{Action, EventKind, NodeEvent, Setup, Simulation};
 
 use super::fate::Fate;
 use super::question::FuturesQuestion;
@@ -44,7 +44,7 @@ impl Futures {
     #[must_use]
     pub fn actions(&self, number: u32) -> Vec<Action> {
         let leader = self.question.write().and_then(|write| write.leader);
-        let mut actions = vec![Reseed(number).action()];
+        let mut actions = vec![Action::Reseed { number }];
         actions.extend(leader.map(|node| Action::Crash { node }));
         actions
     }

@@ -48,7 +48,7 @@ fn free_shelves(run: &Run) -> impl Iterator<Item = (String, Option<usize>)> {
             );
         }
     }
-    let all = (FIRST_SHELF..).map(|number| shelf(run.setup().system_kind(), number));
+    let all = (FIRST_SHELF..).map(|number| shelf(run.setup().system, number));
     all.filter_map(move |key| {
         // A transaction or a backup can have filled a shelf, too.
         let held = Vec::from_iter(

@@ -14,7 +14,6 @@
 //! - [`what_if`] decides what the app and the program say about a table of logs.
 
 pub mod automatic_writes;
-mod by_system_id;
 pub mod fresh_values;
 pub mod harm;
 pub mod lecture;

@@ -2,8 +2,8 @@
 
 use glassraft_base::{Behaviour, Micros, NodeId};
 use glassraft_logs::{Row, Table};
-use glassraft_raft::{LoadedNode, Order, RuleChange, Setting};
 use glassraft_run::Run;
+use glassraft_world::orders::{LoadedNode, Order, RuleChange, Setting};
 use glassraft_world::{DurationRange, EventId, EventKind, Packet, Setup, SystemKind};
 
 /// The behaviour under which the questions were first generated.

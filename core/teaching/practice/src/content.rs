@@ -92,7 +92,6 @@ impl ShownNode {
     }
 
     /// How many of the first entries of [`Self::log`] a snapshot has replaced.
-    #[doc(hidden)]
     #[must_use]
     pub fn compacted(&self) -> usize {
         self.compacted

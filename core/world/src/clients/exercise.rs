@@ -30,6 +30,7 @@ pub enum Exercise {
 }
 
 impl Exercise {
+    /// All variants, in the order in which they are shown.
     pub const ALL: [Self; 9] = [
         Self::Echo,
         Self::UniqueIds,
@@ -111,6 +112,7 @@ pub enum Topology {
 }
 
 impl Topology {
+    /// All variants, in the order in which they are shown.
     pub const ALL: [Self; 6] = [
         Self::Total,
         Self::Grid,
@@ -191,6 +193,7 @@ pub enum ConsistencyModel {
 }
 
 impl ConsistencyModel {
+    /// All variants, in the order in which they are shown.
     pub const ALL: [Self; 5] = [
         Self::ReadUncommitted,
         Self::ReadCommitted,

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use super::client_move::ClientMove;
+
 /// What is done to a client program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -39,6 +41,8 @@ pub enum ProgramEvent {
     Typed(Rc<[String]>),
     /// The program printed a text.
     Printed(Rc<Output>),
+    /// A client of etcd moved its request or stream to another endpoint.
+    Moved(ClientMove),
     /// The process was paused.
     Paused,
     /// The process continued.

@@ -31,7 +31,7 @@ impl<S: System> World<S> {
     }
 
     pub(crate) fn check_partition(&self, groups: &[Vec<NodeId>]) -> Result<(), ActionError> {
-        let most = self.setup.system_kind().max_nodes();
+        let most = self.setup.system.max_nodes();
         let fits = |length: usize| length <= most.into();
         ensure_valid(
             fits(groups.len()) && groups.iter().all(|group| fits(group.len())),

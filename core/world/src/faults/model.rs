@@ -5,10 +5,8 @@
 
 use glassraft_base::{NodeId, Wording, wording};
 
-use crate::{
-    Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, ProgramAction,
-    SystemKind, TimeoutRange,
-};
+use crate::orders::Order;
+use crate::{Action, ClockChange, DiskChange, LinkChange, MessageFault, ProgramAction, SystemKind};
 
 /// What an action means for the guarantees of a system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +101,7 @@ impl OutsideFault {
 }
 
 impl ActionClass {
-    /// The class of any action except an order to the paper's Raft, which that crate classifies.
+    /// What an action means for the guarantees of a system.
     #[must_use]
     pub fn of(system: SystemKind, action: &Action) -> Self {
         use ActionClass::{NoFault, OutsideModel, Tolerated};
@@ -143,11 +141,15 @@ impl ActionClass {
                 MessageFault::Release => NoFault,
             },
             Action::Campaign { .. } => Tolerated(Fault::ForcedElection),
-            Action::ElectionTimeout { .. } => Tolerated(Fault::ChangedTimeout),
+            Action::ElectionTimeout { .. } | Action::TimeoutRange(_) => {
+                Tolerated(Fault::ChangedTimeout)
+            }
             Action::TransferLeader { .. } => Tolerated(Fault::LeadershipTransfer),
             Action::Join { .. } | Action::Reconfigure { .. } => Tolerated(Fault::MembershipChange),
             Action::Options { .. } => Tolerated(Fault::ChangedOptions),
-            Action::Restore { .. } => OutsideModel(OutsideFault::NewCluster),
+            Action::Restore { .. } | Action::NewCluster { .. } => {
+                OutsideModel(OutsideFault::NewCluster)
+            }
             Action::CancelRequest { .. } | Action::CloseStream { .. } => {
                 Tolerated(Fault::ClientExit)
             }
@@ -163,13 +165,11 @@ impl ActionClass {
                 ProgramAction::Pause => Tolerated(Fault::ClientPause),
                 ProgramAction::Line(_) | ProgramAction::Resume => NoFault,
             },
-            Action::StartProgram { .. } if NewCluster::of(action).is_some() => {
-                OutsideModel(OutsideFault::NewCluster)
-            }
-            Action::StartProgram { .. } if TimeoutRange::of(action).is_some() => {
-                Tolerated(Fault::ChangedTimeout)
-            }
+            Action::Order { order, .. } => Self::of_order(order),
             Action::StartProgram { .. }
+            | Action::Reseed { .. }
+            | Action::Dial(_)
+            | Action::Memo { .. }
             | Action::Request { .. }
             | Action::WithToken { .. }
             | Action::External { .. }
@@ -180,6 +180,28 @@ impl ActionClass {
             | Action::Restart { .. }
             | Action::Resume { .. }
             | Action::Heal => NoFault,
+        }
+    }
+
+    fn of_order(order: &Order) -> Self {
+        use ActionClass::{NoFault, OutsideModel, Tolerated};
+        match order {
+            Order::Hand { .. } => OutsideModel(OutsideFault::ForgedMessage),
+            Order::Stand { .. } => Tolerated(Fault::ForcedElection),
+            Order::Hold { .. } => Tolerated(Fault::HeldMessage),
+            Order::CrashInSnapshot => Tolerated(Fault::CrashInSnapshot),
+            Order::Timeouts(_) => Tolerated(Fault::ChangedTimeout),
+            Order::Reconfigure(_) | Order::AddMember(_) | Order::RemoveMember(_) => {
+                Tolerated(Fault::MembershipChange)
+            }
+            Order::Load(_)
+            | Order::Members(_)
+            | Order::Set(_)
+            | Order::Defer(_)
+            | Order::Propose { .. }
+            | Order::ProposeRival
+            | Order::Replicate { .. }
+            | Order::Snapshot(_) => NoFault,
         }
     }
 }

@@ -166,7 +166,7 @@ impl Links {
             busy_until: 0,
         };
         link.is_undisturbed = link.has_no_faults();
-        let senders = NodeId::first(setup.system_kind().max_nodes());
+        let senders = NodeId::first(setup.system.max_nodes());
         Self {
             links: vec![link; LINKS],
             randomness: senders

@@ -98,7 +98,6 @@ impl LogEntry {
     }
 
     /// An entry with a command that only reads a key.
-    #[doc(hidden)]
     #[must_use]
     pub fn read(index: u64, term: u64, verb: &str, key: &str) -> Self {
         Self(Rc::new(Inner {
@@ -113,7 +112,6 @@ impl LogEntry {
     }
 
     /// Notes the key that follows the first word of a new entry's command, so that it can be told from the value.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_key(mut self, key: &str) -> Self {
         let parts = if key.contains(' ') {
@@ -136,7 +134,6 @@ impl LogEntry {
     }
 
     /// The key that the entry's command reads, if it does nothing else.
-    #[doc(hidden)]
     #[must_use]
     pub fn read_key(&self) -> Option<&[u8]> {
         self.0.data.get(self.0.read_key_at?.into()..)
@@ -163,7 +160,6 @@ impl LogEntry {
     }
 
     /// The raft crate's entry. It shares the data.
-    #[doc(hidden)]
     #[must_use]
     pub fn to_raft(&self) -> Entry {
         Entry {
@@ -211,7 +207,6 @@ impl LogEntry {
 
     /// The configuration change and the identifier of its request, 0 if no client waits for it;
     /// `None` for another type of entry.
-    #[doc(hidden)]
     pub fn conf_change(&self) -> Option<(u64, ConfChangeV2)> {
         let data = &self.0.data[..];
         if self.0.entry_type == EntryType::EntryConfChange as i32 {

@@ -184,7 +184,6 @@ impl Subject {
     }
 
     /// Whether the entry or request deletes its key.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_deletion(&self) -> bool {
         matches!(self, Self::Delete(_) | Self::Command(_))
@@ -193,7 +192,6 @@ impl Subject {
     }
 
     /// Whether ZooKeeper or Consul logs this for itself: a client's session, or the health of a server.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_housekeeping(&self) -> bool {
         matches!(self, Self::Command(command) if match words(command) {
@@ -204,7 +202,6 @@ impl Subject {
     }
 
     /// Whether both do the same, although a client and a log may spell the command differently.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_same_effect(&self, other: &Self) -> bool {
         let is_write =

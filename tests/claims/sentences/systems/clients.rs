@@ -52,7 +52,7 @@ pub(super) const CLAIMS: &[Claim] = &[
                 node,
                 event: NodeEvent::Logged(line),
             } => {
-                moment.run.setup().system_kind() == glassraft_world::SystemKind::Maelstrom
+                moment.run.setup().system == glassraft_world::SystemKind::Maelstrom
                     && *node == args.node(0)
                     && is_same(args.text(1), line)
             }

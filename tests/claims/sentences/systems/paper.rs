@@ -1,8 +1,9 @@
 //! The orders to the paper's Raft.
 
 use glassraft_base::{HaltReason, Role};
-use glassraft_raft::{Order, Request, RuleChange, Setting, Settings};
-use glassraft_world::{EventKind, MessageKind, NodeEvent};
+use glassraft_raft::Settings;
+use glassraft_world::orders::{Deferral, Order, Request, RuleChange, Setting};
+use glassraft_world::{Action, EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;
@@ -65,6 +66,14 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["paper/hold-next(node, to)"],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Hold { to, .. }) if to == args.node(1)),
+    },
+    Claim {
+        says: &["paper/defers(node)"],
+        holds: |moment, args| matches!(order(moment, args), Some(Order::Defer(duty)) if duty != Deferral::Nothing),
+    },
+    Claim {
+        says: &["paper/defers-nothing(node)"],
+        holds: |moment, args| order(moment, args) == Some(Order::Defer(Deferral::Nothing)),
     },
     Claim {
         says: &["paper/set-no-op() is-on=yes"],
@@ -156,7 +165,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["whole_paper/first-members(members)"],
         holds: |moment, args| {
-            moment.action().and_then(Order::of) == Some(Order::Members(args.nodes(0)))
+            moment.action().and_then(Action::order) == Some(&Order::Members(args.nodes(0)))
         },
     },
     Claim {
@@ -187,7 +196,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["whole_paper/set-heartbeat()"],
         holds: |moment, _| {
             matches!(
-                moment.action().and_then(Order::of),
+                moment.action().and_then(Action::order),
                 Some(Order::Set(Setting::Heartbeat(_)))
             )
         },
@@ -235,7 +244,7 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 /// The order that the node at the beginning of the sentence was given.
 fn order(moment: &Moment<'_>, args: &Args<'_>) -> Option<Order> {
-    let order = Order::of(moment.action()?)?;
+    let order = moment.action()?.order()?.clone();
     (moment.event.node() == args.node(0)).then_some(order)
 }
 

@@ -151,7 +151,7 @@ fn newest_leader(frame: &Frame) -> Option<NodeId> {
 fn behind(moment: &Moment<'_>, value: Option<&str>) -> Vec<Vec<NodeId>> {
     let frame = &moment.shown;
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
-    let newest_node = match moment.run.setup().system_kind() {
+    let newest_node = match moment.run.setup().system {
         SystemKind::Redis => newest_leader(frame).and_then(|node| frame.node(node)),
         // The others learn of a commit when they apply it.
         SystemKind::Consul | SystemKind::Raft => running().max_by_key(|node| node.applied),

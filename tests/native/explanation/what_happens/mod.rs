@@ -47,7 +47,7 @@ fn complaints(run: &Run) -> Vec<String> {
         let mut copy = Run::replay(run.recording()).expect("it was recorded");
         copy.advance(run.now());
         let what = outcomes::check(question, &mut copy).err()?;
-        let system = setup.system_kind();
+        let system = setup.system;
         let nodes = setup.nodes;
         Some(format!(
             "{question:?}, {system:?}, {nodes} nodes, seed {seed}: {what}"
@@ -152,7 +152,7 @@ fn long_after(system: SystemKind, questions: &[WhatIf]) -> (Run, NodeId) {
 }
 
 fn replicas(run: &Run) -> usize {
-    let key = first_key(run.setup().system_kind());
+    let key = first_key(run.setup().system);
     let nodes = &run.frame().nodes;
     nodes
         .iter()

@@ -49,7 +49,7 @@ pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
         before: frame(start),
         shown: frame(arranged.shown.events),
         values,
-        key: first_key(run.setup().system_kind()),
+        key: first_key(run.setup().system),
     };
     let mut observer = RunObserver::new();
     demand!(

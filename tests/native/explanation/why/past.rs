@@ -176,7 +176,7 @@ impl Past<'_> {
         else {
             return false;
         };
-        if self.run.setup().system_kind() == SystemKind::Etcd {
+        if self.run.setup().system == SystemKind::Etcd {
             let change = (index, value.as_deref().map(<[u8]>::to_vec));
             // After a restore, an earlier cluster has used the same indexes.
             let changes = self.changes();
@@ -208,8 +208,7 @@ impl Past<'_> {
             .map(Subject::of_entry);
         let has_write = committed
             .any(|subject| subject.written_key() == Some(key) && subject.value().is_some());
-        self.changes().is_empty()
-            && !(has_write && self.run.setup().system_kind() == SystemKind::Raft)
+        self.changes().is_empty() && !(has_write && self.run.setup().system == SystemKind::Raft)
     }
 
     fn claim(&self) -> bool {
@@ -365,7 +364,7 @@ impl Past<'_> {
                 })
             }
             Aside::Replaces(index)
-                if self.run.setup().system_kind() == SystemKind::Etcd
+                if self.run.setup().system == SystemKind::Etcd
                     && !self.run.frame().has_broken_assumptions() =>
             {
                 self.changes()
@@ -388,7 +387,7 @@ impl Past<'_> {
 
     /// Whether the answer does without the words of other systems.
     fn has_own_words(&self) -> bool {
-        let foreign: &[&str] = match self.run.setup().system_kind() {
+        let foreign: &[&str] = match self.run.setup().system {
             SystemKind::Redis => &[
                 "term ",
                 "voter",

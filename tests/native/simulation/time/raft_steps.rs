@@ -59,7 +59,7 @@ fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
 }
 
 fn name(run: &Run) -> String {
-    let system = run.setup().system_kind().name();
+    let system = run.setup().system.name();
     let seed = run.recording().seed;
     format!("{system}, seed {seed}")
 }
@@ -160,7 +160,7 @@ fn a_message_keeps_its_hint_on_its_way() {
             let packet = message.packet;
             let is_rejection = packet.kind == MessageKind::AppendResponse && packet.reject;
             let has_hint = message.reject_hint.is_some();
-            if run.setup().system_kind() == SystemKind::Raft {
+            if run.setup().system == SystemKind::Raft {
                 // Only the fast back-up has hints, and the rejection of an old term has none.
                 let may_have_hint = is_rejection && after.raft_settings().fast_back_up();
                 assert!(may_have_hint || !has_hint, "{what}");
@@ -252,19 +252,14 @@ fn the_reply_to_an_append_fits_the_log() {
             if let Some(hint) = reply.reject_hint.map(u64::from) {
                 assert!(hint <= index.min(node.last_index()), "{what}");
                 // The fast back-up names no term if the log is too short.
-                let is_length =
-                    run.setup().system_kind() == SystemKind::Raft && index > node.last_index();
+                let is_length = run.setup().system == SystemKind::Raft && index > node.last_index();
                 let hinted = term_at(hint).map(|own| if is_length { 0 } else { own });
                 assert!(
                     hinted.is_none_or(|own| own == u64::from(reply.packet.log_term)),
                     "{what}"
                 );
             }
-            seen.insert((
-                run.setup().system_kind(),
-                matches,
-                step.waiting.contains(reply),
-            ));
+            seen.insert((run.setup().system, matches, step.waiting.contains(reply)));
         }
     };
     for_random_runs(|_| {}, judge);

@@ -195,7 +195,7 @@ fn a_saved_test_has_the_latency_and_the_clients_of_its_run() {
     let mut cluster = Cluster::with(
         flood,
         Setup {
-            system: SystemKind::Maelstrom.to_system_id(),
+            system: SystemKind::Maelstrom,
             ..Setup::default()
         },
     );

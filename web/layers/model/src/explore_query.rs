@@ -6,8 +6,9 @@ use glassraft_base::Wording;
 use glassraft_explore::{Goal, Outcome, SearchProblem};
 use glassraft_lessons::search::{BOUNDS, question_about};
 use glassraft_logs::Table;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_share::TableStart;
+use glassraft_world::orders::RuleChange;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Query {

@@ -156,8 +156,9 @@ fn terms(typed: &str, latest: u64) -> Option<String> {
 mod tests {
     use glassraft_console::parse_actions;
     use glassraft_logs::Table;
-    use glassraft_raft::{Order, Request};
+    use glassraft_raft::load_order;
     use glassraft_run::Run;
+    use glassraft_world::orders::{Order, Request};
     use glassraft_world::{Setup, SystemKind};
 
     use super::*;
@@ -165,7 +166,7 @@ mod tests {
     #[test]
     fn the_form_begins_with_the_leaders_request_and_reads_entries_as_people_type_them() {
         let table = Table::read("12 1246 124; n2 leads term 12; n2 nextIndex n1 3; n2 commit 1");
-        let load = Order::load(table.expect("it is valid").table()).expect("it is possible");
+        let load = load_order(table.expect("it is valid").table()).expect("it is possible");
         let mut setup = Setup::of_system(SystemKind::Raft);
         setup.nodes = 3;
         let mut run = Run::new(setup, 1).expect("the setup is valid");
@@ -183,7 +184,7 @@ mod tests {
         ] {
             form.fields[3].1 = typed.to_owned();
             let actions = parse_actions(&run, &form.line().expect("it is readable"));
-            let order = actions.and_then(|actions| Order::of(actions.first()?));
+            let order = actions.and_then(|actions| actions.first()?.order().cloned());
             let Some(Order::Hand {
                 request: Request::AppendEntries { entries, .. },
                 ..

@@ -2,8 +2,8 @@
 
 use glassraft_base::BrokenRule;
 use glassraft_lessons::harm::Harm;
-use glassraft_raft::{Report, RuleChange};
 use glassraft_world::SystemKind;
+use glassraft_world::orders::{Report, RuleChange};
 use glassraft_world::promises::Promise;
 
 use super::path::Item;

@@ -1,9 +1,8 @@
 //! What *Undo* takes back.
 
 use glassraft_base::etcd_api::Request;
-use glassraft_raft::Order;
-use glassraft_run::Memo;
-use glassraft_world::{Action, LinkChange, ProgramAction, TimeoutRange};
+use glassraft_world::orders::Order;
+use glassraft_world::{Action, LinkChange, ProgramAction};
 
 /// The kind of thing that the user has done with one click or line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +48,7 @@ impl Undoable {
             | Action::Disk { .. }
             | Action::Clock { .. }
             | Action::ElectionTimeout { .. }
+            | Action::TimeoutRange(_)
             | Action::Options { .. }
             | Action::Workload { .. } => Self::Setting,
             Action::Join { .. } | Action::Reconfigure { .. } => Self::Members,
@@ -58,16 +58,15 @@ impl Undoable {
                 Request::DeleteRange(_) => Self::Delete,
                 _ => Self::Request,
             },
-            _ if TimeoutRange::of(action).is_some() => Self::Setting,
-            _ if Memo::of(action).is_some() => Self::Other,
-            _ if action.is_order() => match Order::of(action) {
-                Some(Order::Set(_) | Order::Timeouts(_)) => Self::Setting,
-                Some(Order::AddMember(_) | Order::RemoveMember(_) | Order::Reconfigure(_)) => {
+            Action::Order { order, .. } => match order {
+                Order::Set(_) | Order::Timeouts(_) => Self::Setting,
+                Order::AddMember(_) | Order::RemoveMember(_) | Order::Reconfigure(_) => {
                     Self::Members
                 }
-                Some(Order::Stand { .. }) => Self::Election,
+                Order::Stand { .. } => Self::Election,
                 _ => Self::Other,
             },
+            Action::Dial(_) => Self::Request,
             Action::StartProgram { words, .. }
             | Action::Program {
                 input: ProgramAction::Line(words),

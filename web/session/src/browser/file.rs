@@ -39,7 +39,7 @@ pub fn read_chosen_text(
     reader: &RefCell<Option<FileReader>>,
     done: &Callback<ReadFile<String>>,
 ) {
-    let decode = |bytes| decode_text(bytes).map_err(FileError::NotText);
+    let decode = |bytes: Vec<u8>| decode_text(&bytes).map_err(FileError::NotText);
     read_chosen_bytes(
         event,
         reader,

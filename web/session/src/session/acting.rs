@@ -75,8 +75,7 @@ impl Session {
         self.questions
             .begin_undo_step(&mut self.player, &mut self.undo, None)?;
         self.player.playback.begin_stepping();
-        if self.setup().system_kind() == SystemKind::Maelstrom || self.remote_to_act_on().is_some()
-        {
+        if self.setup().system == SystemKind::Maelstrom || self.remote_to_act_on().is_some() {
             // Another process runs this cluster, and its events are yet to come.
             return self.submit(node, line.to_owned());
         }

@@ -10,7 +10,7 @@ use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::{BranchId, Recording, StepKind};
 use glassraft_share::backup::Backup;
-use glassraft_share::{Position, RunStart};
+use glassraft_share::{Position, Start};
 use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
@@ -76,7 +76,7 @@ pub enum SessionCommand {
     /// Start the same run again, without its actions.
     RestartRun,
     /// Start a run with the default settings.
-    StartRun(RunStart),
+    StartRun(Start),
     StartRunWith(Rc<Setup>),
     /// Start a run with the default settings and a new seed. The present one is kept.
     StartFresh,

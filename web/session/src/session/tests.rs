@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::Sentence;
 use glassraft_run::{EventFilter, StepKind};
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_share::run_log::{self, Mark};
 use glassraft_world::Setup;
 
@@ -19,7 +19,7 @@ use super::state::Session;
 use super::throttled_view::throttled_view;
 
 fn fresh() -> Session {
-    first_run::fresh(Setup::default(), RunStart::default().seed)
+    first_run::fresh(Setup::default(), Start::default().seed)
         .expect("the setup is valid")
         .into()
 }

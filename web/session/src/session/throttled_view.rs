@@ -44,7 +44,7 @@ pub(super) fn throttled_view(session: &Session) -> ThrottledView {
         perception: None,
         frame: frame.clone(),
         now: *now,
-        situation: Rc::new(Situation::of_system(frame, player.setup().system_kind())),
+        situation: Rc::new(Situation::of_system(frame, player.setup().system)),
         step: insight.stop.as_ref().map_or_else(
             || player.playback.picture().latest_step(),
             |stop| stop.step.clone(),

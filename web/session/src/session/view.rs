@@ -16,7 +16,7 @@ use glassraft_run::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
     StepBy, StepKind,
 };
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_world::promises::Promise;
 use glassraft_world::{EventId, Setup, SystemKind};
 
@@ -78,7 +78,7 @@ pub struct View {
     /// The number of the run that the last clean start began.
     pub fresh_run: Option<u64>,
     /// The number of nodes and the seed of the run.
-    pub start: RunStart,
+    pub start: Start,
     pub setup: Rc<Setup>,
     /// The number of runs that the app showed before.
     pub runs: u64,
@@ -242,11 +242,7 @@ impl View {
 
     /// Adds the view of the run and the `PageView` to a fragment without them.
     pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
-        page.add_to(
-            &self
-                .picture_choice
-                .add_to(fragment, self.setup.system_kind()),
-        )
+        page.add_to(&self.picture_choice.add_to(fragment, self.setup.system))
     }
 
     /// Shows the whole app again, but not in a frame of another page.
@@ -346,7 +342,7 @@ impl View {
 
     /// Whether stories end with an outcome in this system.
     pub fn has_outcomes(&self) -> bool {
-        self.setup.system_kind() != SystemKind::Maelstrom
+        self.setup.system != SystemKind::Maelstrom
     }
 
     /// Whether there is an outcome to skip to.

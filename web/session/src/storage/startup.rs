@@ -14,7 +14,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_lessons::task::TaskSource;
-use glassraft_share::{RunStart, link};
+use glassraft_share::{Start, link};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -142,7 +142,7 @@ async fn find_session(
             Some(_) => return Ok(None),
             None => link::run_in(fragment).unwrap_or(fragment),
         };
-        let Ok(mut linked) = link::decode_with(run, RunStart::default()) else {
+        let Ok(mut linked) = link::decode(run, Start::default()) else {
             return Ok(None);
         };
         // Runs of different behaviours cannot be compared step by step. The session is then at least as new.

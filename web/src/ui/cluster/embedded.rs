@@ -19,7 +19,7 @@ pub(crate) fn Embedded() -> Html {
     let task = use_view(|view| view.throttled.task.clone());
     let is_guided = scene.is_some() || task.is_some();
     // A lesson or a task offers the rules in its own panel.
-    let offers_rules = use_view(|view| view.setup.system_kind().has_raft_log()) && !is_guided;
+    let offers_rules = use_view(|view| view.setup.system.has_raft_log()) && !is_guided;
     let wants_rules = use_state_eq(|| false);
     let shows_rules = offers_rules && *wants_rules;
     let toggle_rules = Callback::from(move |_: MouseEvent| wants_rules.set(!shows_rules));

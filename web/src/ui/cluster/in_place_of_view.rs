@@ -14,7 +14,7 @@ use super::real_etcd::backup::BackupView;
 
 /// The number of shown events, if the nodes run programs.
 fn shown_events(view: &View) -> Option<u64> {
-    (view.setup.system_kind() == SystemKind::Maelstrom).then_some(view.throttled.frame.events)
+    (view.setup.system == SystemKind::Maelstrom).then_some(view.throttled.frame.events)
 }
 
 #[hook]

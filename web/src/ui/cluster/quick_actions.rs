@@ -87,7 +87,7 @@ pub(crate) fn QuickActions() -> Html {
         test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
     });
     let takes_messages = use_view(|view| {
-        view.setup.system_kind() == SystemKind::Raft && view.nodes() > 1 && view.allows("hand")
+        view.setup.system == SystemKind::Raft && view.nodes() > 1 && view.allows("hand")
     });
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let is_live = use_view(|view| {

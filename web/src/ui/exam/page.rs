@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_practice::{Kind, Record, Topic};
-use glassraft_raft::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
+use glassraft_world::orders::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
 use yew::prelude::*;
 
 use crate::model::Mistake;

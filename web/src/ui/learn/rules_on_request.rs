@@ -11,7 +11,7 @@ use crate::ui::cluster::rules::RulesPanel;
 /// open when it replaces the text of a step.
 #[hook]
 pub(crate) fn use_rules_on_request() -> Html {
-    let has_rules = use_view(|view| view.setup.system_kind().has_raft_log());
+    let has_rules = use_view(|view| view.setup.system.has_raft_log());
     let is_open = use_state_eq(|| false);
     let set = is_open.setter();
     let ontoggle = Callback::from(move |event: Event| {

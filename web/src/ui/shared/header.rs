@@ -2,7 +2,7 @@
 
 use glassraft_component::component;
 use glassraft_run::systems;
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_world::{MAX_NODES, SystemKind};
 use icondata_lu::{LuMenu, LuPresentation, LuShare};
 use web_sys::HtmlInputElement;
@@ -146,7 +146,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
 /// The page of the manual about what is on the screen.
 fn manual_page(view: &View) -> ManualPage {
     let run = &view.throttled;
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     match ManualPage::of_screen(&view.screen) {
         Some(page) => page,
         None if view.report().is_some() => ManualPage::RealClusters,
@@ -294,7 +294,7 @@ fn RunMenu() -> Html {
 /// The systems. A choice starts its first run.
 fn system_choices(store: &Store, chosen: SystemKind) -> Html {
     let choice = |system: SystemKind| {
-        let onclick = store.on_click(SessionCommand::StartRun(RunStart::of_system(system)));
+        let onclick = store.on_click(SessionCommand::StartRun(Start::of_system(system)));
         html! {
             <button type="button" class="choice" data-testid={format!("system-{}", system.id())}
                 aria-pressed={(system == chosen).to_string()}
@@ -305,8 +305,8 @@ fn system_choices(store: &Store, chosen: SystemKind) -> Html {
 }
 
 /// The start of a run like this one. Nodes can have joined or left it.
-fn next_start(view: &View) -> RunStart {
-    RunStart {
+fn next_start(view: &View) -> Start {
+    Start {
         nodes: view.cluster_size(),
         ..view.start
     }
@@ -329,8 +329,8 @@ fn field(
     html! { <label class="field"><span>{ label }</span><Select {test_id} {options} {selected} {on_select} /></label> }
 }
 
-fn nodes(store: &Store, start: RunStart) -> Html {
-    let command = |nodes| SessionCommand::StartRun(RunStart { nodes, ..start });
+fn nodes(store: &Store, start: Start) -> Html {
+    let command = |nodes| SessionCommand::StartRun(Start { nodes, ..start });
     let all = (1..=MAX_NODES).map(|nodes| (nodes.to_string(), nodes.to_string(), command(nodes)));
     let chosen = start.nodes.to_string();
     // After a choice with the pointer, the menu closes, because it would cover the notice about the new run.
@@ -374,8 +374,8 @@ fn seed(store: &Store, seed: u64) -> Html {
 /// Starts the run of the typed seed. For an invalid seed shows a notice, and restores the input.
 fn begin_typed(store: &Store, input: &HtmlInputElement) {
     let start = next_start(&store.view());
-    match RunStart::parse_seed(&input.value()) {
-        Ok(seed) => store.send(SessionCommand::StartRun(RunStart { seed, ..start })),
+    match Start::parse_seed(&input.value()) {
+        Ok(seed) => store.send(SessionCommand::StartRun(Start { seed, ..start })),
         Err(error) => {
             input.set_value(&start.seed.to_string());
             store.send(SessionCommand::ShowNotice(Notice::BadSeed(error)));

@@ -447,9 +447,7 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
         "," => match view.lesson_chart() {
             Some(chart) => ExperimentCommand::Show(chart).into(),
-            None => {
-                SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system_kind()))
-            }
+            None => SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system)),
         },
         ">" => SessionCommand::SkipToOutcome,
         "Home" => SessionCommand::GoTo(0),
@@ -458,7 +456,7 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
         "-" | "−" | "_" => SessionCommand::SetSpeed(view.speed.shifted(-1)),
         "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
         "Escape"
-            if view.setup.system_kind() == SystemKind::Maelstrom
+            if view.setup.system == SystemKind::Maelstrom
                 && view.inspection != Some(Inspection::Views)
                 && !is_waiting(&view) =>
         {

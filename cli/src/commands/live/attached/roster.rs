@@ -81,9 +81,7 @@ fn number_clusters(endpoints: &mut [Endpoint]) {
     let mut numbers = BTreeMap::new();
     for endpoint in endpoints.iter_mut().filter(|it| it.cluster != 0) {
         let next = numbers.len() as u64 + 1;
-        endpoint
-            .report
-            .set_cluster(*numbers.entry(endpoint.cluster).or_insert(next));
+        endpoint.report.cluster_number = Some(*numbers.entry(endpoint.cluster).or_insert(next));
     }
 }
 

@@ -14,7 +14,6 @@
 //! Two differences from etcd: text after a request is an error here, and errors about invalid
 //! JSON have other texts.
 
-#[doc(hidden)]
 pub mod go_json;
 mod unmarshal;
 
@@ -96,7 +95,6 @@ pub fn parse_watch_request(text: &str) -> Result<StreamRequest, UnmarshalError> 
 ///
 /// # Errors
 /// No streaming call has this number, or the value is invalid.
-#[doc(hidden)]
 pub fn parse_stream_request(number: u8, value: &RawValue) -> Result<StreamRequest, UnmarshalError> {
     let schema = match number {
         0 => Some(WatchRequest::schema()),
@@ -274,7 +272,6 @@ impl MessageSchema {
 
     /// Counts the messages nested in an encoded one, itself included; `None` if there are more
     /// than `depth` levels. It allocates nothing, so it is safe before decoding.
-    #[doc(hidden)]
     pub fn message_count(&self, bytes: &[u8], depth: u32) -> Option<usize> {
         let depth = depth.checked_sub(1)?;
         let mut count = 1;
@@ -360,7 +357,6 @@ impl EnumSchema {
 
 /// One field of an encoded message.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct WireField<'b> {
     pub number: u64,
     /// The value, if it is a number.
@@ -372,7 +368,6 @@ pub struct WireField<'b> {
 /// Iterates over the fields of an encoded message. It stops at a wire type that etcd does not
 /// use.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct WireFields<'b>(pub &'b [u8]);
 
 impl<'b> Iterator for WireFields<'b> {

@@ -30,7 +30,6 @@ pub struct UnmarshalError {
 
 impl UnmarshalError {
     /// An error with this message.
-    #[doc(hidden)]
     pub fn new(message: &str) -> Self {
         Self {
             path: String::new(),
@@ -39,7 +38,6 @@ impl UnmarshalError {
     }
 
     /// Adds the name of the enclosing field to the path of the error.
-    #[doc(hidden)]
     pub fn inside(mut self, name: &str) -> Self {
         if !self.path.is_empty() && !self.path.starts_with('[') {
             self.path.insert(0, '.');
@@ -63,7 +61,6 @@ impl std::error::Error for UnmarshalError {}
 
 /// How unknown fields are treated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum UnknownFields {
     /// Unknown fields are ignored, as in etcd's gateway.
     Ignore,
@@ -132,7 +129,6 @@ impl MessageSchema {
     }
 
     /// Converts a JSON value to an encoded message.
-    #[doc(hidden)]
     pub fn proto_from_value(
         &self,
         value: &RawValue,

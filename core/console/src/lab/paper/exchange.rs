@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use glassraft_base::stdio::{CommandOutput, OutputLine};
 use glassraft_base::{Configuration, HaltReason, Micros, NodeId, Role, Wording};
-use glassraft_raft::{Order, RuleChange, answers_snapshot};
+use glassraft_raft::answers_snapshot;
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::orders::{Order, RuleChange};
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Note, Packet, Ruling};
 
 use super::state::holdings;

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::{Order, Request, answers_snapshot};
+use glassraft_raft::answers_snapshot;
 use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::orders::{Order, Request};
 use glassraft_world::{MessageKind, RaftMessage, Ruling};
 
 use super::exchange::HALTS;
@@ -179,7 +180,11 @@ impl Fields {
             self.numbers.entry("lastIncludedIndex").or_insert(usual);
         }
         let (index, term) = self.entry(("lastIncludedIndex", "lastIncludedTerm"), sender, receiver);
-        Request::install_snapshot(self.leader_term(term, sender, receiver), index, term)
+        Request::InstallSnapshot {
+            term: self.leader_term(term, sender, receiver),
+            last_included_index: index,
+            last_included_term: term,
+        }
     }
 
     fn append_entries(self, sender: &NodeFrame, receiver: &NodeFrame) -> Request {
@@ -276,7 +281,6 @@ fn described(from: NodeId, request: &Request) -> String {
             "InstallSnapshot from {from}: term {term}, lastIncludedIndex {last_included_index}, \
              lastIncludedTerm {last_included_term}"
         ),
-        _ => format!("a request from {from}"),
     }
 }
 

@@ -1,7 +1,8 @@
 //! `reconfigure` and `member` for the paper's Raft (§6).
 
-use glassraft_raft::{Order, RaftContents};
+use glassraft_raft::RaftContents;
 use glassraft_run::NodeFrame;
+use glassraft_world::orders::Order;
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};

@@ -19,8 +19,8 @@ pub(crate) use story::{defer, propose, replicate, stand};
 pub(crate) use timeouts::{election_timeouts, timeouts};
 
 use glassraft_base::NodeId;
-use glassraft_raft::Order;
 use glassraft_run::Run;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, ActionError};
 
 use crate::context::Started;

@@ -4,7 +4,8 @@ use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
 
 use glassraft_base::{BrokenRule, NodeOptions};
-use glassraft_raft::{Order, RuleChange, RuleChanges, Setting, Settings};
+use glassraft_raft::{RuleChanges, Settings};
+use glassraft_world::orders::{Order, RuleChange, Setting};
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};

@@ -2,8 +2,8 @@
 
 use glassraft_base::stdio::{CommandOutput, OutputLine};
 use glassraft_base::{Micros, NodeId};
-use glassraft_raft::Order;
 use glassraft_run::{NodeState, Run};
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, EventId, EventKind, NodeEvent};
 
 use super::exchange::MAX_SILENCE_US;

@@ -1,7 +1,7 @@
 //! `stand`, `propose`, `replicate` and `defer`, which play a story step by step.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::{Deferral, Order};
+use glassraft_world::orders::{Deferral, Order};
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::lab::command::{LabCommand, LabResult};

@@ -1,7 +1,7 @@
 //! `election-timeout` with durations.
 
 use glassraft_base::Micros;
-use glassraft_raft::Order;
+use glassraft_world::orders::Order;
 
 use crate::lab::arguments::Arguments;
 use crate::lab::command::{LabCommand, LabResult};

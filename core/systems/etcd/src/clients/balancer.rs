@@ -5,7 +5,9 @@
 //! begins at the one that its call names, so that a lecturer knows which node to crash. The console names another after a failure.
 
 use glassraft_base::{MAX_NODES, NodeId, RequestId};
-use glassraft_world::{CallKind, ClientMove, Environment, MoveReason, ScheduledEvent, World};
+use glassraft_world::{
+    CallKind, ClientMove, Environment, MoveReason, ProgramEvent, ScheduledEvent, World,
+};
 
 use super::connection::{Connection, Endpoints};
 use super::state::ClientTimer;
@@ -60,7 +62,7 @@ pub(super) fn connect(
             from: call.node,
             reason: call.failure.unwrap_or(MoveReason::Unreachable),
         };
-        environment.emit_program(call.id, node, moved.event());
+        environment.emit_program(call.id, node, ProgramEvent::Moved(moved));
     }
     let connection = Connection::new(environment.now, &call.endpoints);
     if let Some(at) = connection.ping_at {

@@ -327,7 +327,6 @@ impl Member {
 
     /// The present options.
     #[must_use]
-    #[doc(hidden)]
     pub fn options(&self) -> &NodeOptions {
         &self.identity.options
     }
@@ -381,7 +380,6 @@ impl Member {
     }
 
     /// Whether `other` still takes this member for a removed one that it replaces, because it has not applied the removal.
-    #[doc(hidden)]
     #[must_use]
     pub fn replaces_peer_of(&self, other: &Self) -> bool {
         let known = other
@@ -391,7 +389,6 @@ impl Member {
     }
 
     /// The term and the index of the last entry, even if it is compacted; `None` while the node is down.
-    #[doc(hidden)]
     #[must_use]
     pub fn log_end(&self) -> Option<(u64, u64)> {
         self.server().map(Server::log_end)

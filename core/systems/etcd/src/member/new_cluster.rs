@@ -85,21 +85,18 @@ impl Member {
     }
 
     /// The highest commit index that the member knows, or knew when it stopped.
-    #[doc(hidden)]
     #[must_use]
     pub fn own_commit(&self) -> u64 {
         self.view().commit.max(self.last_commit)
     }
 
     /// The catalog in the node's data directory, if the entries up to `commit` are committed.
-    #[doc(hidden)]
     #[must_use]
     pub fn stored_catalog(&self, commit: u64) -> Catalog {
         self.committed_state(commit).catalog
     }
 
     /// The members and the token with which the node's cluster began.
-    #[doc(hidden)]
     #[must_use]
     pub fn initial_cluster(&self) -> (&[NodeId], &str) {
         let cluster = &self.identity.initial_cluster;
@@ -107,14 +104,12 @@ impl Member {
     }
 
     /// The member on a node, if this one is running and knows of one.
-    #[doc(hidden)]
     #[must_use]
     pub fn member_on(&self, node: NodeId) -> Option<&MemberInfo> {
         self.server()?.known_member(node)
     }
 
     /// Whether this member is running, and would tell the other one that it has been removed.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_removed(&self, other: &Self) -> bool {
         self.identity.reported_cluster_id() == other.identity.reported_cluster_id()
@@ -124,7 +119,6 @@ impl Member {
     }
 
     /// How often the node has restarted.
-    #[doc(hidden)]
     #[must_use]
     pub fn restarts(&self) -> u16 {
         self.identity.starts

@@ -46,13 +46,13 @@ impl LeaderClocks {
                 self.has_changed_settings = true;
                 self.has_long_timeout |= options.election_timeout_us() > ELECTION_TIMEOUT_US;
             }
-            _ => {
-                let range = TimeoutRange::of(action).and_then(|timeouts| timeouts.range);
-                if range.is_some_and(|it| it.min_us > ELECTION_TIMEOUT_US) {
-                    self.has_changed_settings = true;
-                    self.has_long_timeout = true;
-                }
+            Action::TimeoutRange(TimeoutRange {
+                range: Some(range), ..
+            }) if range.min_us > ELECTION_TIMEOUT_US => {
+                self.has_changed_settings = true;
+                self.has_long_timeout = true;
             }
+            _ => {}
         }
     }
 

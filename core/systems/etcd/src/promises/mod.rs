@@ -68,6 +68,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::RestoreConfig;
 use glassraft_base::{MAX_NODES, Micros, NodeId};
+use glassraft_world::orders::Order;
 use glassraft_world::promises::{Checker, GivenAnswer, Promise, Reporter};
 use glassraft_world::{Action, Event, EventId, EventKind, MessageFault, founded_cluster};
 
@@ -185,7 +186,6 @@ impl Checker for EtcdChecker {
 
 impl EtcdChecker {
     /// The checks for the paper's Raft, whose snapshots contain no catalog by which they could be compared.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_paper_raft() -> Self {
         Self {
@@ -197,9 +197,10 @@ impl EtcdChecker {
     fn apply_action(&mut self, id: EventId, now: Micros, action: &Rc<Action>) {
         self.clocks.apply_action(action, now);
         match &**action {
-            Action::StartProgram { words, .. }
-                if action.is_order() && words.get(1).is_some_and(|word| word == "load") =>
-            {
+            Action::Order {
+                order: Order::Load(_),
+                ..
+            } => {
                 self.loading = Some(id);
                 self.clusters[0].is_loading = true;
             }
@@ -209,7 +210,7 @@ impl EtcdChecker {
                 self.restored_at[node.index()] = Some(id);
                 self.restore(node, &config);
             }
-            order if order.is_order() => self.made_by_user = Some(EventId(id.0 + 1)),
+            order if order.steers_nodes() => self.made_by_user = Some(EventId(id.0 + 1)),
             Action::Message {
                 fault: MessageFault::Duplicate,
                 ..

@@ -34,6 +34,7 @@ use raft::eraftpb::{Entry, HardState, Message, MessageType};
 use raft::{CAMPAIGN_ELECTION, Config, INVALID_ID, Raft, StateRole};
 
 use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_world::orders::LoadedNode;
 use glassraft_world::raft_log::{Entries, EntryPool, blank_of, copy_raft};
 use glassraft_world::{PeerProgress, ProgressState};
 
@@ -42,7 +43,6 @@ use crate::log::{Configurations, Log, Snapshot, all_voters, configurations_in};
 use crate::machine::Machine;
 use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
-use crate::table_row::LoadedNode;
 
 /// The maximum size of the entries in one AppendEntries.
 const MAX_APPEND_BYTES: u64 = 64 * 1_024;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeContents as _, Role};
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     AnswerByIndex, AnswerEarly, ApplyTwice, ApplyUncommitted, FilterOnArrival, ForgetSessions,
     KeepLastApplied, NoDuplicateFilter, NumberAtLeader, ReadAtLeader, ReadLocally,
 };
+
 use crate::client::{Answer, ClientRequest};
 use crate::server::{Host, Server};
 use crate::store::{Command, Proposal, RaftContents, Response};

@@ -2,13 +2,13 @@
 
 use raft::eraftpb::HardState;
 
-use glassraft_world::raft_log::{CrashRollback, Entries};
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     self, AcknowledgeUnsynced, ApplyTwice, DeleteBeforeWriting, ForgetLastEntry, ForgetLog,
     ForgetTerm, ForgetVote, KeepCommitIndex, KeepLastApplied, SaveVoteBeforeTerm, TermFromLog,
     VoteUnsynced,
 };
+use glassraft_world::raft_log::{CrashRollback, Entries};
+
 use crate::log::Log;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};

@@ -1,20 +1,21 @@
 //! The changes of timers, candidates and voters.
 
 use glassraft_base::{NodeId, Role};
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     self, ClaimCurrentTerm, ClearVoteAsLeader, CountDuplicateVotes, CountOldVotes, CountRefusals,
     FixedTimeout, ForgetTerm, KeepCountedVotes, KeepTimerOnVote, LowerTerm, NoHeartbeats,
     NoSelfVote, RefuseRepeatedRequest, ShortTimeout, SkipOwnVotedFor, StandInSameTerm, StandOnce,
     TermFromLog, VoteByLastTerm, VoteByTermAndLength, VoteForAnyLog, VoteForBetterLogOnly,
     VoteForLongestLog, VoteTwice, VoteUnsynced, WinWithFewerVotes,
 };
+use glassraft_world::orders::Setting;
+
 use super::leader;
 use crate::adjusted::{Adjusted, Decision};
 use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::rpc::{Body, Rpc};
-use crate::settings::{Setting, Settings};
+use crate::settings::Settings;
 
 /// The rule changes that apply when a node's election timer expires.
 pub(crate) const AT_TIMEOUT: &[RuleChange] = &[ShortTimeout, FixedTimeout];

@@ -6,15 +6,15 @@
 use raft::eraftpb::Entry;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_world::raft_log::LogEntry;
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     AcknowledgeUnsynced, AcknowledgeWholeLog, AppendAgain, AppendAtEnd, AppendCompactedAgain,
     ClearVoteAsCandidate, ClearVoteOnHeartbeat, CommitOnRejection, CommitToEndOfLog,
     DeleteBeforeWriting, IgnoreNewLeader, KeepTail, KeepTimerOnRejection, LowerCommitIndex,
     MatchFromRejection, SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit,
     TruncateAlways, TruncateNever,
 };
+use glassraft_world::raft_log::LogEntry;
+
 use super::raft_crate::renumber;
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::Log;

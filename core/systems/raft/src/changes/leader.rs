@@ -1,20 +1,21 @@
 //! The changes of what a leader sends, believes and commits.
 
 use glassraft_base::{NodeId, Role};
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     AcknowledgeWholeLog, AnswerByIndex, AnswerEarly, BackUpAgain, CommitByCounting,
     CommitMostFrequent, CommitWithFewerReplicas, CountRemovedLeader, IgnoreSnapshotReply,
     KeepMatchIndex, KeepNextIndex, LowerMatchIndex, MatchEndAfterSnapshot, MatchFromNextIndex,
     MatchFromRejection, MatchIndexFromEnd, MatchOwnLastIndex, NeverBackUp, NextIndexFromStart,
     NoHeartbeats, SendWithHeartbeats, StopAtOlderTerm, WaitForAllReplicas,
 };
+use glassraft_world::orders::Setting;
+
 use crate::adjusted::{Adjusted, Decision};
 use crate::configuration::voter_sets;
 use crate::machine::Machine;
 use crate::replication::Occasion;
 use crate::rpc::{Body, Conflict, Rpc};
-use crate::settings::{Setting, Settings};
+use crate::settings::Settings;
 
 /// Initialises nextIndex and matchIndex for a node that has won with a log of this length.
 pub(super) fn take_office(raft: &mut Adjusted, machine: &Machine, last_index: u64) {

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_base::Configuration;
-use glassraft_world::raft_log::LogEntry;
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     CountNewMembersOnly, CountOldMembersOnly, ForgetConfiguration, KeepOverwrittenConfiguration,
     UseCommittedConfiguration,
 };
+use glassraft_world::raft_log::LogEntry;
+
 use crate::adjusted::Adjusted;
 use crate::configuration::{configuration_of, is_joint, of_members};
 

@@ -2,13 +2,13 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_world::NodeEvent;
-
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     AcceptOldLeader, CountOldAcknowledgements, CountOldVotes, HearRemovedNodes, IgnoreTermInReply,
     KeepLeading, KeepTimerOnVote, KeepVoteInNewTerm, LeadInNewTerm, LowerTerm,
     ResetTimerOnAnyMessage, ResetTimerOnOldLeader, ResetTimerOnRefusedVote, SnapshotFromOldLeader,
     VoteInOldTerm,
 };
+
 use super::{election, follower, leader};
 use crate::adjusted::{Adjusted, Decision};
 use crate::machine::Machine;

@@ -21,12 +21,10 @@ mod election;
 mod follower;
 mod leader;
 mod leftovers;
-mod list;
 mod members;
 mod messages;
 mod notes;
 mod raft_crate;
-mod real_bugs;
 mod set;
 mod snapshots;
 
@@ -37,9 +35,7 @@ pub(crate) use election::{
 };
 pub(crate) use leader::{commit, on_commit, on_synced, sending};
 pub use leftovers::Leftovers;
-pub use list::{PaperRule, RuleChange};
 pub(crate) use messages::passes_for_current;
-pub use real_bugs::Report;
 pub use set::RuleChanges;
 
 use std::collections::BTreeMap;

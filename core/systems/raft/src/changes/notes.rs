@@ -4,8 +4,8 @@
 //! between the steps of Raft, or in the state machine, is not reported.
 
 use glassraft_world::Note;
+use glassraft_world::orders::RuleChange;
 
-use super::list::RuleChange;
 use crate::adjusted::Adjusted;
 use crate::server::{Host, Server};
 

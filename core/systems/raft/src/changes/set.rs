@@ -3,8 +3,7 @@
 use std::fmt;
 
 use glassraft_base::BrokenRule;
-
-use super::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 /// A set of changes. It is written as their names, with commas between them.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

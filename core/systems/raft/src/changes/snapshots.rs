@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use glassraft_world::NodeEvent;
-use glassraft_world::raft_log::{CrashRollback, LogEntry};
-
-use super::Memory;
-use super::RuleChange::{
+use glassraft_world::orders::RuleChange::{
     ConflictInSnapshot, DiscardLogOnSnapshot, ForgetLastIncludedTerm, InstallOldSnapshot,
     KeepLogOnSnapshot, KeepTailOnSnapshot, ShortenBeforeSaving, SnapshotUncommitted,
     SnapshotWithCurrentTerm, SnapshotWithoutConfiguration, SnapshotWithoutSessions,
 };
+use glassraft_world::raft_log::{CrashRollback, LogEntry};
+
+use super::Memory;
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::{Log, Shortening, Snapshot};
 use crate::rpc::{Body, Rpc};

@@ -1,11 +1,12 @@
 //! What a node can still do, and which messages can still matter to it.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_world::orders::RuleChange;
 
 use super::entries::{EntryId, Members, NodeSet};
 use super::timeless_node::Stepper;
 use super::values::{Envelope, Input, NodeState};
-use crate::changes::{self, RuleChange};
+use crate::changes::{self};
 use crate::rpc::Body;
 
 /// The most timeouts in one [`Input::Stand`]. A higher term takes several of them.

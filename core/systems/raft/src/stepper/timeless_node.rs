@@ -2,12 +2,13 @@
 
 use glassraft_base::{Clock, NodeId, Role};
 use glassraft_logs::{Table, TableError};
+use glassraft_world::orders::{LoadedNode, RuleChange, Setting};
 use glassraft_world::{Node as _, Setup, SystemKind, World};
 
 use super::commands::{Commands, snapshot_id, through};
 use super::entries::{EntryId, Members, NodeSet};
 use super::values::{Envelope, Input, NodeState, Reaction};
-use crate::changes::{Leftovers, RuleChange, RuleChanges};
+use crate::changes::{Leftovers, RuleChanges};
 use crate::log::Log;
 use crate::machine::Machine;
 use crate::membership::MemberChange;
@@ -15,8 +16,8 @@ use crate::name::PaperRaft;
 use crate::node::RaftNode;
 use crate::replication::Occasion;
 use crate::server::{Host, Server};
-use crate::settings::{Setting, Settings};
-use crate::table_row::LoadedNode;
+use crate::settings::Settings;
+use crate::table_row::{command_of, rows_of};
 
 /// Starts the nodes of a table, and gives them inputs.
 pub struct Stepper {
@@ -49,7 +50,7 @@ impl Stepper {
             .with(Setting::Timers(false))
             .with(Setting::Sending(false));
         Ok(Self {
-            rows: LoadedNode::rows_of(table)?,
+            rows: rows_of(table)?,
             world: World::new(setup, 0, &mut Vec::new())
                 .expect("a table has no more nodes than a cluster"),
             settings: manual.with_broken(changes),
@@ -90,7 +91,7 @@ impl Stepper {
         node.load(row, host);
         let terms = (1..).zip(&row.log);
         let history: Vec<EntryId> = terms
-            .map(|(index, &term)| self.commands.id(term, &row.command(index, term)))
+            .map(|(index, &term)| self.commands.id(term, &command_of(row, index, term)))
             .collect();
         let state = self.commands.state(id, &node, &history);
         let reaction = Reaction {

@@ -1,10 +1,10 @@
 //! A node, its inputs and its messages as plain values, which a search can compare, copy and rename.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_world::orders::Request;
 
 use super::entries::{EntryId, Members, NodeSet, SnapshotId};
 use crate::changes::Leftovers;
-use crate::order::Request;
 use crate::rpc::Body;
 
 /// A node whose disk has synced.

@@ -166,7 +166,6 @@ impl Marking {
     }
 
     /// The credit of each student's newest link. If the input has no dates, links that earn different credit leave it open.
-    #[doc(hidden)]
     #[must_use]
     pub fn results(&self) -> Results {
         let mut earned = vec![None; self.roster.students.len()];

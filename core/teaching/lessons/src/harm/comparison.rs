@@ -1,13 +1,13 @@
 //! The same script with a change and without it.
 
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
 use glassraft_run::{RaftStep, Run};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::{EventId, EventKind, ProgramEvent};
 
 use super::script::{PlayedScript, Script, ScriptStep};
 
 /// The two runs of a change's script, and where they part.
-#[non_exhaustive]
 pub struct Comparison {
     /// The script.
     pub script: Script,

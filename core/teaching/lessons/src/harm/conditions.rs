@@ -1,7 +1,7 @@
 //! The conditions under which the verdict holds, for each change that violates no property.
 
 use glassraft_base::{Wording, wording};
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use super::findings::Harm;
 

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use glassraft_raft::RuleChange;
 use glassraft_world::SystemKind;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 use super::script::Script;
@@ -15,7 +15,6 @@ const STAR: &str = "* ";
 
 /// The worst that a change is known to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Harm {
     /// A run violates this property. Other runs may violate others.
     Safety(Promise),

@@ -5,10 +5,11 @@ use std::ops::Range;
 use glassraft_base::Micros;
 use glassraft_console::BlockingConsole;
 use glassraft_logs::{Table, TableError};
-use glassraft_raft::{RuleChanges, Setting, Settings};
+use glassraft_raft::{RuleChanges, Settings};
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, Run};
 use glassraft_share::TableStart;
+use glassraft_world::orders::Setting;
 
 /// A run of the paper's Raft in manual mode, step by step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +27,6 @@ pub struct PlayedScript {
 
 /// A step that nodes have played.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ScriptStep {
     /// The numbers of the step's events.
     pub events: Range<u64>,

@@ -3,7 +3,8 @@
 use glassraft_base::{Wording, wording};
 use glassraft_explore::{Bounds, SearchProblem, needs_reconfiguration, needs_snapshot, untimed};
 use glassraft_logs::Table;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 
 use super::findings::Fact;
 

@@ -1,6 +1,6 @@
 //! Which changes have a generated task.
 
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use super::findings::{Fact, Harm};
 use super::script::Script;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use glassraft_experiments::Experiment;
 use glassraft_logs::Table;
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use crate::scene::{SceneSource, Text, Translation};
 
@@ -12,7 +12,6 @@ use super::vote::Vote;
 
 /// Everything from one heading of the file to the next.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Part {
     /// The line of the part's heading, from 1.
     pub line: usize,
@@ -25,7 +24,6 @@ pub struct Part {
 
 /// What the class sees during a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Content {
     /// A title with a few lines of text.
     Slide(Slide),
@@ -38,12 +36,11 @@ pub enum Content {
     /// A question by the author.
     Vote(Vote),
     /// The chart of an experiment.
-    Experiment(#[doc(hidden)] Experiment),
+    Experiment(Experiment),
 }
 
 /// A title with a few lines of text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Slide {
     pub title: Text,
     pub lines: Vec<Line>,
@@ -51,7 +48,6 @@ pub struct Slide {
 
 /// A paragraph of a slide, or an item of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Line {
     /// What precedes an item, such as `•` or `2.`.
     pub marker: Option<String>,

@@ -2,8 +2,9 @@
 
 use glassraft_experiments::Experiment;
 use glassraft_logs::{Table, TableError};
-use glassraft_raft::{Order, RuleChange};
+use glassraft_raft::load_order;
 use glassraft_share::link;
+use glassraft_world::orders::RuleChange;
 
 use crate::scene::{
     Answer, Scene, SceneError, ScenePlayer, SceneSource, Text, built_in_scenes, line_of_text,
@@ -184,7 +185,7 @@ impl Section {
         if question.spans.is_empty() {
             return Err(located("the question is missing after `Vote:'".to_owned()));
         }
-        if let Some(Err(error)) = self.table.as_ref().map(Order::load) {
+        if let Some(Err(error)) = self.table.as_ref().map(load_order) {
             return Err(located(format!(
                 "nodes cannot start from this table, so ask about it with `## Table' instead: {error}"
             )));

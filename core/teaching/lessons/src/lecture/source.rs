@@ -7,7 +7,6 @@ const LECTURE: &str = "lecture=";
 
 /// A lecture that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BuiltInLecture {
     /// The name of the lecture's file without `.md`, for links and the command line.
     pub name: &'static str,

@@ -8,7 +8,6 @@ use crate::scene::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
 
 /// A multiple-choice question, which may be about a table of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Vote {
     pub question: Text,
     pub table: Option<Table>,
@@ -26,7 +25,6 @@ const ELECTION_WORDS: [&str; 4] = [" win", " elected", " become leader", " becom
 
 impl Vote {
     /// Whether the question asks who can be elected. In any language, that shows in a right answer that names just the `winners`.
-    #[doc(hidden)]
     #[must_use]
     pub fn asks_for(&self, winners: &[NodeId]) -> bool {
         let question = self.question.to_string().to_lowercase();
@@ -45,7 +43,6 @@ impl Vote {
     }
 
     /// The Markdown of [`Self::lesson`], with a paragraph of Markdown that leads up to the question.
-    #[doc(hidden)]
     #[must_use]
     pub fn lesson_with(&self, heading: &str, situation: Option<&str>) -> String {
         let table = self.table.as_ref();

@@ -38,7 +38,7 @@ impl Cast {
         let frame = run.frame();
         let setup = run.setup();
         let connected = ConnectedVoters::of(frame, setup);
-        let system = setup.system_kind();
+        let system = setup.system;
         let leader = frame.leader().map_or(prompt_node(frame), |own| own.node);
         let without =
             |node| Vec::from_iter(connected.working.iter().copied().filter(|it| *it != node));

@@ -66,7 +66,7 @@ impl<'a> Stage<'a> {
 
     /// Waits for a leader with a majority and, if the cluster is steady, until its followers are up to date.
     pub(super) fn settle(&mut self) -> Result<(), Obstacle> {
-        if self.run.setup().system_kind().is_alternative() {
+        if self.run.setup().system.is_alternative() {
             return self.come_to_rest();
         }
         let limit = self.run.now() + MAX_WAIT_US;
@@ -93,7 +93,7 @@ impl<'a> Stage<'a> {
         let limit = self.run.now() + LONGEST_EPISODE_US;
         while self.run.now() < limit {
             self.wait_until(self.run.now() + CHECK_US);
-            if is_at_rest(self.run.setup().system_kind(), self.run.frame()) {
+            if is_at_rest(self.run.setup().system, self.run.frame()) {
                 return Ok(());
             }
         }

@@ -104,7 +104,7 @@ impl<'a> ConnectedVoters<'a> {
     pub(super) fn has(&self, need: Need) -> bool {
         let frame = self.frame;
         let network = &self.setup.network;
-        let system = self.setup.system_kind();
+        let system = self.setup.system;
         let mut nodes = frame.nodes.iter();
         let mut links = frame.links.iter().map(|(_, _, link)| link);
         match need {
@@ -223,7 +223,7 @@ impl<'a> ConnectedVoters<'a> {
 
     fn is_healthy_alternative(&self) -> bool {
         let frame = self.frame;
-        self.setup.system_kind().is_alternative()
+        self.setup.system.is_alternative()
             && frame.nodes.len() >= 3
             && frame.workload.clients == 0
             && frame
@@ -236,10 +236,7 @@ impl<'a> ConnectedVoters<'a> {
     }
 
     fn is_raft(&self) -> bool {
-        matches!(
-            self.setup.system_kind(),
-            SystemKind::Etcd | SystemKind::Raft
-        )
+        matches!(self.setup.system, SystemKind::Etcd | SystemKind::Raft)
     }
 
     fn can_shrink(&self) -> bool {

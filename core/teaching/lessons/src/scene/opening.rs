@@ -1,8 +1,9 @@
 //! How a lesson or a task on the paper's Raft begins: with its settings, and perhaps with a table of logs.
 
 use glassraft_logs::{Table, TableError};
-use glassraft_raft::{Order, Settings};
+use glassraft_raft::{Settings, load_order};
 use glassraft_run::Run;
+use glassraft_world::orders::Order;
 use glassraft_world::{Setup, SystemKind};
 
 use super::SceneError;
@@ -28,7 +29,7 @@ impl Opening {
         let table: Table = text
             .parse()
             .map_err(|error| located("the table cannot be read", error))?;
-        let load = Order::load(&table)
+        let load = load_order(&table)
             .map_err(|error| located("nodes cannot start from this table", error))?;
         self.table = table.nodes().last().map(|last| (load, last.number()));
         Ok(())
@@ -60,7 +61,7 @@ impl Opening {
     pub(crate) fn start(&self, setup: Setup, seed: u64) -> Result<Run, SceneError> {
         let mut run =
             Run::new(setup, seed).map_err(|error| SceneError::new(1, error.to_string()))?;
-        if run.setup().system_kind() == SystemKind::Raft {
+        if run.setup().system == SystemKind::Raft {
             let settings = self.settings.changes().into_iter().map(Order::Set);
             for order in settings.chain(self.table.iter().map(|(load, _)| load.clone())) {
                 run.act(order.action())

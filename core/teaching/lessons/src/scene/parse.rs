@@ -6,7 +6,7 @@ use pulldown_cmark::HeadingLevel;
 
 use glassraft_base::stdio::clean_text;
 use glassraft_experiments::Experiment;
-use glassraft_world::{DurationRange, Setup, SystemId, SystemKind};
+use glassraft_world::{DurationRange, Setup, SystemKind};
 
 use super::chart::read_experiment;
 use super::command::{Command, commands, take_picture};
@@ -33,8 +33,6 @@ pub struct Scene {
     paper: Vec<String>,
     /// The systems that the lesson can play on.
     systems: Vec<SystemKind>,
-    /// The `systems` in the form that [`Self::systems`] returns.
-    system_ids: Vec<SystemId>,
     /// The systems that the part being read is about; `None` for all.
     only: Option<Vec<SystemKind>>,
     pub(super) setup: Setup,
@@ -144,7 +142,7 @@ impl Scene {
         }
         scene.steps.iter().try_for_each(Step::check)?;
         scene.read_restarts()?;
-        match (system, scene.setup.system_kind()) {
+        match (system, scene.setup.system) {
             (Some(SystemKind::Maelstrom), _) if !scene.systems.contains(&SystemKind::Maelstrom) => {
                 Err(SceneError::new(1, NOT_FOR_PROGRAMS))
             }
@@ -160,7 +158,6 @@ impl Scene {
             minutes: 0,
             paper: Vec::new(),
             systems: vec![SystemKind::Etcd],
-            system_ids: vec![SystemId::Etcd],
             only: None,
             setup: Setup::default(),
             opening: Opening::default(),
@@ -189,12 +186,6 @@ impl Scene {
         &self.systems
     }
 
-    /// The systems that the lesson can play on. Unlike in [`Self::system_kinds`], the paper's Raft counts as etcd.
-    #[must_use]
-    pub fn systems(&self) -> &[SystemId] {
-        &self.system_ids
-    }
-
     /// How long a class needs for the lesson, in minutes.
     #[must_use]
     pub fn minutes(&self) -> u32 {
@@ -208,7 +199,6 @@ impl Scene {
     }
 
     /// Whether the lesson says that its readers know only the terms that it and the lessons before it introduce.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_for_beginners(&self) -> bool {
         self.is_for_beginners
@@ -245,8 +235,7 @@ impl Scene {
             nodes: self.setup.nodes,
             options: self.setup.options.clone(),
             ..Setup::of_system(system)
-        }
-        .with_system(system);
+        };
         if self.systems.len() > 1 {
             let shared = Setup::default();
             setup.network = shared.network;
@@ -264,11 +253,6 @@ impl Scene {
         self.title = header.title;
         self.minutes = header.minutes;
         self.paper = header.paper;
-        self.system_ids = header
-            .systems
-            .iter()
-            .map(|system| system.to_system_id())
-            .collect();
         self.systems = header.systems;
         self.setup = header.setup;
         self.opening = header.opening;
@@ -283,7 +267,7 @@ impl Scene {
     fn add(&mut self, block: Block) -> Result<(), SceneError> {
         let Block { line, kind } = block;
         let is_heading = matches!(kind, BlockKind::Heading(..));
-        let system = self.setup.system_kind();
+        let system = self.setup.system;
         if !is_heading
             && self
                 .only

@@ -4,7 +4,6 @@ use glassraft_world::SystemKind;
 
 /// A view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Picture {
     /// The nodes with their links and catalogs.
     #[default]

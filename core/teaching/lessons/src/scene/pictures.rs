@@ -32,7 +32,6 @@ impl Scene {
     }
 
     /// For each pause, the experiment whose chart takes the place of the view.
-    #[doc(hidden)]
     pub fn charts(&self) -> impl Iterator<Item = Option<&Experiment>> {
         self.steps
             .iter()

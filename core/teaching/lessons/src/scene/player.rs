@@ -151,14 +151,12 @@ impl ScenePlayer {
     }
 
     /// What the views keep in sight at each pause so far; `None` if the lesson has no `focus` line.
-    #[doc(hidden)]
     #[must_use]
     pub fn focus(&self) -> Option<&[Named]> {
         self.scene.has_focus.then_some(&self.focus[..])
     }
 
     /// What the learner may do at the pauses so far, by their numbers.
-    #[doc(hidden)]
     #[must_use]
     pub fn invitations(&self) -> &BTreeMap<usize, Invitation> {
         &self.invitations
@@ -354,7 +352,7 @@ impl ScenePlayer {
         let earlier_actions = self.run.recording().actions.len();
         let id = self.console.submit(&mut self.run, node, &text);
         self.note_invitation(earlier_actions)?;
-        let system = self.run.setup().system_kind();
+        let system = self.run.setup().system;
         if !UNSHOWN.contains(&command.name()) || glassraft_console::is_client_line(system, &text) {
             self.shown.push(id);
         }
@@ -394,7 +392,7 @@ impl ScenePlayer {
         };
         // A client may fail: its status is part of what the lesson shows. All other commands have to succeed.
         let name = entry.line.split_whitespace().next().unwrap_or_default();
-        let system = self.run.setup().system_kind();
+        let system = self.run.setup().system;
         let is_client = glassraft_console::ends_with_client(system, &entry.line)
             || ["wait", "fg"].contains(&name);
         if name == "wait"

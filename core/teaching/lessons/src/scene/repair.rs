@@ -3,9 +3,10 @@
 use glassraft_base::{Micros, NodeId, Wording, wording};
 use glassraft_console::notation;
 use glassraft_logs::{MAX_ENTRIES, Row, Table};
-use glassraft_raft::{Order, Setting, Settings, answers_snapshot};
+use glassraft_raft::{Settings, answers_snapshot};
 use glassraft_run::Run;
 use glassraft_share::TableStart;
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, EventKind, MessageKind, Packet};
 
@@ -146,7 +147,6 @@ impl Repair {
     }
 
     /// The whole repair in words, if the follower needs entries that the leader has compacted.
-    #[doc(hidden)]
     #[must_use]
     pub fn snapshot_story(&self) -> Option<Wording> {
         self.is_snapshot.then(|| wording!("The nextIndex of {node} reaches entries that {leader} has compacted, so {leader} sends InstallSnapshot up to index {index}, and {node} ends with {log}.", node = self.follower, leader = self.leader, index = self.accepted.0, log = self.log()))

@@ -3,8 +3,8 @@
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::notation;
 use glassraft_logs::{Answers, Duty, Effort, Held, HistoryStep, Table};
-use glassraft_raft::{Deferral, Order, Request, Setting};
 use glassraft_run::Run;
+use glassraft_world::orders::{Deferral, Order, Request, Setting};
 use glassraft_world::{Action, DurationRange, LinkChange, Setup, SystemKind};
 
 /// The time of a message or a disk write. It is so short that hardly any clock ticks in a whole history.

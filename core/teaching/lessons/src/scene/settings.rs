@@ -148,9 +148,7 @@ pub(super) fn change_start(
     let mut settings = text;
     if let Some((before, table)) = text.split_once(LOGS) {
         opening.read_table(line, table.trim_start_matches(':'))?;
-        opening
-            .check_systems(&[setup.system_kind()])
-            .map_err(located)?;
+        opening.check_systems(&[setup.system]).map_err(located)?;
         setup.nodes = opening.nodes().unwrap_or(setup.nodes);
         settings = before.trim_end();
     }
@@ -165,7 +163,7 @@ pub(super) fn change_start(
         return Ok(());
     }
     parse_settings_of(
-        &[setup.system_kind()],
+        &[setup.system],
         settings,
         &mut setup.options,
         &mut opening.settings,

@@ -69,7 +69,6 @@ impl Beat {
     }
 
     /// The indices of the beat's passages in the example.
-    #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Range<usize> {
         self.passages.clone()

@@ -77,7 +77,6 @@ impl Text {
     }
 
     /// The first sentence, and all that follows it. Neither can be translated any more.
-    #[doc(hidden)]
     #[must_use]
     pub fn split_first_sentence(&self) -> (Self, Self) {
         let end_in = |span: &Span| {

@@ -3,7 +3,7 @@
 use glassraft_base::{Wording, wording};
 use glassraft_explore::{Ending, Outcome, SearchProblem, needs_reconfiguration, needs_snapshot};
 use glassraft_logs::{Answers, Possibility, Table};
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 use glassraft_world::promises::Promise;
 
 use super::finding::Finding;

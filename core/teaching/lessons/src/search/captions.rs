@@ -2,8 +2,9 @@
 
 use glassraft_base::{NodeId, Role, Wording, wording};
 use glassraft_logs::configuration_text;
-use glassraft_raft::{Order, answers_snapshot};
+use glassraft_raft::answers_snapshot;
 use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::orders::Order;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
 
 use crate::harm::ScriptStep;
@@ -56,12 +57,12 @@ impl Events<'_> {
     }
 
     fn has_order(&self, fits: impl Fn(&Order) -> bool) -> bool {
-        self.any(|event| matches!(event, EventKind::Acted { action, .. } if Order::of(action).as_ref().is_some_and(&fits)))
+        self.any(|event| matches!(event, EventKind::Acted { action, .. } if action.order().is_some_and(&fits)))
     }
 
     fn action_text(&self, event: &EventKind) -> Option<Wording> {
         match event {
-            EventKind::Acted { node, action } => match Order::of(action)? {
+            EventKind::Acted { node, action } => match *action.order()? {
                 Order::Stand { term, .. } if term == self.before.node(*node)?.term => {
                     Some(wording!("{node} asks for votes.", node = *node))
                 }

@@ -2,7 +2,8 @@
 
 use glassraft_explore::{Bounds, SearchProblem};
 use glassraft_logs::Table;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 
 use crate::harm::{Fact, Script, Searched};
 

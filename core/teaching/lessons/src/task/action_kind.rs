@@ -3,12 +3,9 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::{Request, StreamRequest};
-use glassraft_raft::{Order, Setting};
 use glassraft_run::systems;
-use glassraft_world::{
-    Action, DiskChange, LinkChange, NewCluster, ProgramAction, Reseed, Setup, SystemKind,
-    TimeoutRange,
-};
+use glassraft_world::orders::{Order, Setting};
+use glassraft_world::{Action, DiskChange, LinkChange, ProgramAction, Setup, SystemKind};
 
 /// A kind of action that a task can allow or forbid. Reading, writing, and undoing a fault are always allowed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -93,35 +90,35 @@ impl Allowed {
 
     /// Whether an action is allowed in a run with this setup.
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
-        let means = match Order::of(action) {
-            None if TimeoutRange::of(action).is_some() => Some(ActionKind::Campaign),
-            None if NewCluster::of(action).is_some() => Some(ActionKind::Restore),
+        let means = match action {
             // Picking among futures would replace understanding with luck.
-            None if Reseed::of(action).is_some() => return false,
-            None => means_of(action, setup),
-            Some(Order::Set(Setting::Break(_) | Setting::Keep(_))) => Some(ActionKind::Break),
-            Some(Order::Set(_)) => Some(ActionKind::Set),
-            Some(Order::Hand { .. }) => Some(ActionKind::Hand),
-            Some(
-                Order::Stand { .. }
-                | Order::Propose { .. }
-                | Order::Replicate { .. }
-                | Order::Snapshot(_),
-            ) => Some(ActionKind::Story),
-            Some(
-                Order::Members(_)
-                | Order::Reconfigure(_)
-                | Order::AddMember(_)
-                | Order::RemoveMember(_),
-            ) => Some(ActionKind::Member),
-            Some(Order::CrashInSnapshot) => Some(ActionKind::Kill),
-            Some(Order::Timeouts(_)) => Some(ActionKind::Campaign),
-            Some(Order::Hold { .. }) => Some(ActionKind::Message),
-            // A table could put the nodes into any state.
-            Some(_) => return false,
+            Action::Reseed { .. } => return false,
+            Action::Order { order, .. } if means_of_order(order).is_none() => return false,
+            _ => means_of(action, setup),
         };
         means.is_none_or(|needed| self.0.contains(&needed))
     }
+}
+
+/// The kind of an order; `None` if no task allows it, as with a table, which could put the nodes into any state.
+fn means_of_order(order: &Order) -> Option<ActionKind> {
+    Some(match order {
+        Order::Set(Setting::Break(_) | Setting::Keep(_)) => ActionKind::Break,
+        Order::Set(_) => ActionKind::Set,
+        Order::Hand { .. } => ActionKind::Hand,
+        Order::Stand { .. }
+        | Order::Propose { .. }
+        | Order::Replicate { .. }
+        | Order::Snapshot(_) => ActionKind::Story,
+        Order::Members(_)
+        | Order::Reconfigure(_)
+        | Order::AddMember(_)
+        | Order::RemoveMember(_) => ActionKind::Member,
+        Order::CrashInSnapshot => ActionKind::Kill,
+        Order::Timeouts(_) => ActionKind::Campaign,
+        Order::Hold { .. } => ActionKind::Message,
+        Order::Load(_) | Order::ProposeRival | Order::Defer(_) => return None,
+    })
 }
 
 fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
@@ -135,7 +132,7 @@ fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
             input: ProgramAction::Line(words),
             ..
         } => {
-            return if setup.system_kind() == SystemKind::Redis {
+            return if setup.system == SystemKind::Redis {
                 means_of_command(words)
             } else {
                 None
@@ -156,7 +153,9 @@ fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
         Action::Disk { change, .. } if *change == DiskChange::Lies(true) => ActionKind::Break,
         Action::Disk { .. } => ActionKind::Disk,
         Action::Clock { .. } => ActionKind::Clock,
-        Action::Campaign { .. } | Action::ElectionTimeout { .. } => ActionKind::Campaign,
+        Action::Campaign { .. } | Action::ElectionTimeout { .. } | Action::TimeoutRange(_) => {
+            ActionKind::Campaign
+        }
         Action::TransferLeader { .. } => ActionKind::Transfer,
         Action::OpenStream { request, .. } | Action::SendOnStream { request, .. } => {
             return matches!(request, StreamRequest::LeaseKeepAlive(_))
@@ -171,12 +170,16 @@ fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
         }
         Action::Options { .. } | Action::Output { .. } => ActionKind::Break,
         Action::Wipe { .. } => ActionKind::Wipe,
-        Action::Restore { .. } => ActionKind::Restore,
+        Action::Restore { .. } | Action::NewCluster { .. } => ActionKind::Restore,
+        Action::Order { order, .. } => return means_of_order(order),
         Action::Restart { .. }
         | Action::Resume { .. }
         | Action::Heal
         | Action::CancelRequest { .. }
         | Action::CloseStream { .. }
+        | Action::Reseed { .. }
+        | Action::Dial(_)
+        | Action::Memo { .. }
         | Action::Program { .. } => return None,
     })
 }

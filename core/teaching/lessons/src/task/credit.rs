@@ -2,7 +2,6 @@
 
 /// How far an attempt came at its best moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Credit {
     /// The number of the task's goals.
     pub goals: usize,

@@ -6,13 +6,13 @@ use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest};
 use glassraft_base::markers::CONSUL_SUCCESS;
 use glassraft_base::{MAX_NODES, NodeId, RequestId, shorten};
 use glassraft_console::notation;
-use glassraft_raft::Order;
-use glassraft_run::{Memo, systems};
+use glassraft_run::systems;
 use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::Position;
+use glassraft_world::orders::Order;
 use glassraft_world::{
-    Action, ClockChange, Dial, DiskChange, KeyAccess, LinkChange, MessageFault, NewCluster,
-    Outcome, Output, ProgramAction, SystemKind, TimeoutRange,
+    Action, ClockChange, DiskChange, KeyAccess, LinkChange, MessageFault, Outcome, Output,
+    ProgramAction, SystemKind,
 };
 
 use super::prepare::PreparedTask;
@@ -37,7 +37,7 @@ pub struct Deed {
 /// The texts of the deeds in a run of a task. Nothing is played.
 #[must_use]
 pub fn deeds_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
-    let mut teller = Teller::new(recording.setup.system_kind());
+    let mut teller = Teller::new(recording.setup.system);
     let mut texts = Vec::new();
     for (index, recorded) in recording.actions.iter().enumerate() {
         let told = teller.tell(recorded);
@@ -121,7 +121,6 @@ impl Teller {
                 StreamRequest::Watch(_) => format!("watch at {node}"),
                 StreamRequest::LeaseKeepAlive(_) => format!("renew a lease at {node}"),
             },
-            _ if Memo::of(action).is_some() || Dial::of(action).is_some() => return None,
             Action::StartProgram { node, words } => return self.start_program(*node, words),
             Action::Program { program, input } => {
                 let node = self.sessions.get(program);
@@ -207,28 +206,29 @@ fn fault(action: &Action, group: &[RecordedAction]) -> Option<String> {
         notation::nodes(&all)
     };
     Some(match action {
-        _ if let Some(order) = TimeoutRange::of(action) => match order.node {
+        Action::TimeoutRange(order) => match order.node {
             Some(node) => format!("set the election timeout of {node}"),
             None => "change a setting".to_owned(),
         },
-        _ if NewCluster::of(action).is_some() => {
-            format!("start a new cluster at {}", action.node())
-        }
-        Action::StartProgram { node, words } => match Order::of(action) {
-            Some(Order::Set(_)) => "change a setting".to_owned(),
-            Some(Order::Hand { .. }) => format!("hand {node} a message"),
-            Some(Order::Stand { term, .. }) => format!("let {node} stand in term {term}"),
-            Some(Order::Propose { .. }) => format!("append at {node}"),
-            Some(Order::Reconfigure(voters) | Order::Members(voters)) => {
-                format!("change the members to {}", notation::nodes(&voters))
+        Action::NewCluster { node, .. } => format!("start a new cluster at {node}"),
+        Action::Reseed { .. } => "pick another future".to_owned(),
+        Action::Order { node, order } => match order {
+            Order::Set(_) => "change a setting".to_owned(),
+            Order::Hand { .. } => format!("hand {node} a message"),
+            Order::Stand { term, .. } => format!("let {node} stand in term {term}"),
+            Order::Propose { .. } | Order::ProposeRival => format!("append at {node}"),
+            Order::Reconfigure(voters) | Order::Members(voters) => {
+                format!("change the members to {}", notation::nodes(voters))
             }
-            Some(Order::AddMember(member)) => format!("add {member}"),
-            Some(Order::RemoveMember(member)) => format!("remove {member}"),
-            Some(Order::Snapshot(_)) => format!("take a snapshot at {node}"),
-            Some(Order::CrashInSnapshot) => format!("crash {node} in its next snapshot"),
-            Some(Order::Timeouts(_)) => format!("set the election timeout of {node}"),
-            Some(Order::Replicate { to, .. }) => format!("replicate from {node} to {to}"),
-            _ => command(words),
+            Order::AddMember(member) => format!("add {member}"),
+            Order::RemoveMember(member) => format!("remove {member}"),
+            Order::Snapshot(_) => format!("take a snapshot at {node}"),
+            Order::CrashInSnapshot => format!("crash {node} in its next snapshot"),
+            Order::Timeouts(_) => format!("set the election timeout of {node}"),
+            Order::Replicate { to, .. } => format!("replicate from {node} to {to}"),
+            Order::Load(_) => "start from a table".to_owned(),
+            Order::Hold { to, .. } => format!("hold a message from {node} to {to}"),
+            Order::Defer(_) => format!("put off a duty of {node}"),
         },
         Action::Crash { node } => format!("crash {node}"),
         Action::Restart { node } => format!("restart {node}"),

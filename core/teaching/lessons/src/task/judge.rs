@@ -107,14 +107,14 @@ impl Judge {
             frame: Frame::new(setup.nodes),
             before: None,
             chronicle: Chronicle::default(),
-            observer: needs_observer.then(|| RunObserver::of_system(setup.system_kind())),
+            observer: needs_observer.then(|| RunObserver::of_system(setup.system)),
             progress: task.objectives.iter().map(untouched).collect(),
             next_check_at: None,
             changes: Vec::new(),
             lost_after: vec![None; task.goals.len()],
             best: 0,
             actions: 0,
-            teller: Teller::new(setup.system_kind()),
+            teller: Teller::new(setup.system),
             deeds: Vec::new(),
             open: Vec::new(),
             foul: None,
@@ -296,7 +296,7 @@ impl Judge {
         if is_routine(event) && !violates {
             return;
         }
-        let system = self.task.preparation.setup.system_kind();
+        let system = self.task.preparation.setup.system;
         self.chronicle.observe(system, id, event);
         self.read_outcome(event);
         if self.before.is_some() {

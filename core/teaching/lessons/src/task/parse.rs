@@ -199,7 +199,7 @@ impl Task {
     /// The system that the task plays on.
     #[must_use]
     pub fn system_kind(&self) -> SystemKind {
-        self.setup.system_kind()
+        self.setup.system
     }
 
     /// The view in which the task opens; `None` if it does not choose one.
@@ -260,12 +260,12 @@ impl Task {
                 self.seed = seed.ok_or_else(|| is_not("a whole number below 2^64"))?;
             }
             "settings" => {
-                let system = self.setup.system_kind();
+                let system = self.setup.system;
                 let options = &mut self.setup.options;
                 let settings = &mut self.opening.settings;
                 glassraft_console::parse_settings_of(&[system], value, options, settings)?;
             }
-            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system_kind()])?),
+            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
             "vary" => self.vary = Some(Vary::parse(value)?),
@@ -342,7 +342,7 @@ impl Task {
     }
 
     fn add_lines(&mut self, section: Section, first: usize, lines: &str) -> Result<(), String> {
-        let commands = || scene::commands(self.setup.system_kind(), first, lines);
+        let commands = || scene::commands(self.setup.system, first, lines);
         if commands().iter().any(|command| command.picture().is_some()) {
             return Err(
                 "a task chooses its view in its settings, as in `picture: logs'".to_owned(),

@@ -6,8 +6,9 @@ use std::fmt;
 use glassraft_base::{Micros, NodeId, Wording, wording};
 use glassraft_experiments::ms;
 use glassraft_logs::{MAX_ROWS, Row, Table};
-use glassraft_raft::{Order, Setting};
+use glassraft_raft::load_order;
 use glassraft_run::Run;
+use glassraft_world::orders::{Order, Setting};
 use glassraft_world::{
     Action, DiskChange, DurationRange, Latency, LatencyShape, LinkChange, Setup, SystemKind,
 };
@@ -175,7 +176,7 @@ impl Timing {
 
     /// The run at time 0, whose crashes are left to the caller.
     pub(super) fn run(&self) -> Result<Run, Wording> {
-        let load = Order::load(&self.table).map_err(|error| error.wording().clone())?;
+        let load = load_order(&self.table).map_err(|error| error.wording().clone())?;
         let setup = Setup {
             nodes: self.table.nodes().last().map_or(1, NodeId::number),
             ..Setup::of_system(SystemKind::Raft)

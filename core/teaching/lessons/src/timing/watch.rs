@@ -22,6 +22,7 @@ struct Input {
     packet: Option<Packet>,
 }
 
+/// What has been observed in the run of a question on timing: who led when, and the steps and messages that decided it.
 #[derive(Default)]
 pub(super) struct Watch {
     pub(super) reigns: Vec<Reign>,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{Wording, wording};
-use glassraft_raft::{Request, RuleChange};
+use glassraft_world::orders::{Request, RuleChange};
 
 use super::delivery::Delivery;
 use super::misconception;

@@ -4,7 +4,7 @@ use std::cmp::Ordering::{self, Equal, Greater, Less};
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_raft::{Order, Request, RuleChange};
+use glassraft_world::orders::{Order, Request, RuleChange};
 
 use super::append::Append;
 use super::delivery::{Delivery, Size};

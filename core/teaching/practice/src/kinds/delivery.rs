@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_raft::{LoadedNode, Order, Request, RuleChange};
+use glassraft_world::orders::{LoadedNode, Order, Request, RuleChange};
 
 use crate::answer::{Answer, Input, Part, Value};
 use crate::cluster::{Cluster, State, table_of};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
 use glassraft_logs::{Answers, Candidate, Row, Table, Verdict};
-use glassraft_raft::{LoadedNode, RuleChange};
+use glassraft_world::orders::{LoadedNode, RuleChange};
 
 use super::delivery::sign;
 use super::misconception;

@@ -1,7 +1,7 @@
 //! The changed rules as misconceptions.
 
 use glassraft_base::{Wording, wording};
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use crate::answer::Answer;
 use crate::content::Mistake;

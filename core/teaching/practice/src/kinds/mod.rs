@@ -68,7 +68,6 @@ impl Kind {
     ];
 
     /// The kinds on a sheet that names none. A new kind must not join them, because that would change such sheets.
-    #[doc(hidden)]
     pub const USUAL: &[Self] = Self::ALL.split_at(6).0;
 
     /// The kind's name in ids and options, such as `vote`.

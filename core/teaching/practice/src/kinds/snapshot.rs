@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, wording};
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use super::delivery::term_reason;
 use super::misconception;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 
 use super::misconception;
 use super::subject::{Case, Subject};

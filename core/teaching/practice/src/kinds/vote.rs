@@ -4,7 +4,7 @@ use std::cmp::Ordering::{self, Equal, Greater, Less};
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_raft::{Request, RuleChange};
+use glassraft_world::orders::{Request, RuleChange};
 
 use super::delivery::{Delivery, Size, sign};
 use super::misconception;

@@ -28,7 +28,7 @@ pub fn observation(run: &Run, noticed: &Observation) -> Option<Phrase> {
         Source::Step(events) => plain_sentence(&run.raft_step_at(events)?, run.setup()),
         Source::Event(id) => sentence(
             Voice::Technical,
-            run.setup().system_kind(),
+            run.setup().system,
             &describe(run.trace().get(id)?),
         ),
     })

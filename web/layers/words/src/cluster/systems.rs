@@ -4,14 +4,15 @@ use glassraft_base::{NodeId, Role, TimerKind};
 use glassraft_explanation::narration::Sentence;
 pub use glassraft_lessons::questions::{first_key, write_line};
 use glassraft_world::{
-    Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
+    Action, CallKind, ClientMove, DiskChange, EventKind, MoveReason, NodeEvent, Outcome,
+    ProgramEvent, SystemKind,
 };
 
 use crate::cluster::captions::servers;
 use crate::shared::key_labels::key_checksum;
 use crate::shared::names::{named, typed};
 use crate::shared::user_text::shortened;
-use crate::texts::{Phrase, Piece, consul, list, paper, phrase, systems};
+use crate::texts::{Phrase, Piece, clients, consul, list, paper, phrase, systems};
 
 /// The longest line of a log or of a client program in a sentence.
 const MAX_CHARS: usize = 160;
@@ -227,6 +228,20 @@ pub(crate) fn logged(node: NodeId, line: &str) -> Phrase {
     phrase!(systems::Logged, node, line = code(line, MAX_CHARS))
 }
 
+/// Why a client of etcd has left its node, and what it does at the next.
+fn client_move(node: NodeId, ClientMove { call, from, reason }: ClientMove) -> Phrase {
+    let cause = match reason {
+        MoveReason::Unreachable => clients::left_unreachable(from),
+        MoveReason::Learner => clients::left_learner(from),
+        MoveReason::Failed => clients::left_after_error(from),
+    };
+    cause.then(match call {
+        CallKind::Request => clients::moves_request(node),
+        CallKind::Watch => clients::moves_watch(node),
+        CallKind::KeepAlive => clients::moves_lease(node),
+    })
+}
+
 /// An event of a client program.
 pub(crate) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
     match event {
@@ -246,6 +261,7 @@ pub(crate) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
                 _ => phrase!(systems::ClientHears, node, output = heard),
             }
         }
+        ProgramEvent::Moved(moved) => client_move(node, *moved),
         ProgramEvent::Paused => systems::client_pauses(node),
         ProgramEvent::Resumed => systems::client_continues(node),
         ProgramEvent::Ended(_) => systems::client_ends(node),

@@ -10,7 +10,7 @@ use glassraft_lessons::lecture::{Content, Part, Vote};
 use glassraft_lessons::scene::writer::LessonWriter;
 use glassraft_lessons::scene::{SceneError, SceneSource};
 use glassraft_logs::Verdict;
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 
 use crate::exam::{log_table, rule_changes};
 use crate::learn::{course, experiment};
@@ -35,7 +35,6 @@ pub fn title(part: &Part) -> Phrase {
         Content::Change(change) => texts::plan::change(rule_changes::label((*change).into())),
         Content::Vote(vote) => video::phrase(&vote.question),
         Content::Experiment(shown) => experiment::title(shown.kind()).into(),
-        _ => Phrase::default(),
     }
 }
 
@@ -75,7 +74,7 @@ impl Staging {
                 ..Self::generated(rule_changes::vote_lesson(*change), None)
             },
             Content::Table(logs) => {
-                let mut draft = TableDraft::new(&logs.to_string(), RunStart::default().seed);
+                let mut draft = TableDraft::new(&logs.to_string(), Start::default().seed);
                 draft.voted = log_table::vote_topics(&draft.answered);
                 if draft.voted.is_empty() {
                     let line = part.line;
@@ -102,7 +101,7 @@ impl Staging {
         let Some(logs) = &vote.table else {
             return Self::generated(vote.lesson(texts::plan::vote()), None);
         };
-        let mut draft = TableDraft::new(&logs.to_string(), RunStart::default().seed);
+        let mut draft = TableDraft::new(&logs.to_string(), Start::default().seed);
         let headed = |heading| vote.lesson_with(heading, Some(texts::log_table::vote_headline()));
         let winners = draft.answered.nodes_with(Verdict::Yes);
         if draft.answered.is_impossible() || !vote.asks_for(&winners) {

@@ -183,7 +183,7 @@ impl Events<'_> {
                 event: ProgramEvent::Typed(words),
                 ..
             } => {
-                let (key, asked) = asked_by_command(self.0.run().setup().system_kind(), words)?;
+                let (key, asked) = asked_by_command(self.0.run().setup().system, words)?;
                 Some((key.to_vec(), asked))
             }
             _ => None,

@@ -27,14 +27,14 @@ pub(crate) fn first_screen(seed: u64) -> Player {
 
 /// A new run with a single book, which leaves the logs short for what the user does next.
 pub(crate) fn fresh(setup: Setup, seed: u64) -> Result<Player, SetupError> {
-    let key = words::systems::first_key(setup.system_kind());
+    let key = words::systems::first_key(setup.system);
     with_books(seed, setup, &[(key, "dune")])
 }
 
 /// A run that has come to rest after writing these keys and values.
 fn with_books(seed: u64, setup: Setup, books: &[(&str, &str)]) -> Result<Player, SetupError> {
     let mut player = Player::new(setup, seed)?;
-    let system = player.setup().system_kind();
+    let system = player.setup().system;
     // The user's own console stays empty.
     let mut console = Console::new();
     let run = player.branches.run_mut();

@@ -12,7 +12,7 @@ use super::undo_stack::Checkpoint;
 
 /// The latest step of the recording up to the shown time, with the index of that step's first action.
 pub(super) fn last_recorded(player: &Player) -> Option<(Undoable, usize)> {
-    let system = player.setup().system_kind();
+    let system = player.setup().system;
     if player.followed.is_some()
         || player.guidance.lesson_pause().is_some()
         || system == SystemKind::Maelstrom

@@ -74,7 +74,7 @@ impl Questions {
             }
             Arrangement::Question(asked) => (
                 Undoable::Question,
-                words::what_happens_if::label(asked, player.setup().system_kind()),
+                words::what_happens_if::label(asked, player.setup().system),
             ),
         };
         // A change of members that is under way ends first, because the next script relies on the new member.
@@ -130,7 +130,7 @@ impl Questions {
 /// The questions that fit the shown moment. In a task, they would do the student's work.
 pub(crate) fn offered_questions(player: &Player) -> Vec<WhatIf> {
     let is_remote = player.playback.is_live() && player.may_act_remotely();
-    let lacks_programs = player.setup().system_kind() == SystemKind::Maelstrom && !is_remote;
+    let lacks_programs = player.setup().system == SystemKind::Maelstrom && !is_remote;
     if lacks_programs || player.guidance.has_task() {
         return Vec::new();
     }

@@ -44,8 +44,7 @@ impl View {
             && !self.asks_without_picture()
             && self.lesson_chart().is_none();
         // Nothing is known about the insides of a real cluster or of a student's program.
-        let is_simulated =
-            self.report().is_none() && self.setup.system_kind() != SystemKind::Maelstrom;
+        let is_simulated = self.report().is_none() && self.setup.system != SystemKind::Maelstrom;
         let lesson = run.lesson.as_ref();
         shows_run
             && is_simulated

@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_reasons::{Forecast, Question};
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 
 use crate::session::state::Session;
 
@@ -13,9 +13,9 @@ const ASK: WhyCommand = WhyCommand::Ask(Question::Leader);
 
 /// A cluster of five nodes that has just lost its leader and two followers.
 fn without_majority() -> Session {
-    let start = RunStart {
+    let start = Start {
         nodes: 5,
-        ..RunStart::default()
+        ..Start::default()
     };
     let mut session = Session::from(fresh(start.setup().unwrap(), start.seed).unwrap());
     let leader = session.run().frame().leader().unwrap().node;

@@ -7,7 +7,7 @@ impl View {
     /// Whether a mistake can be switched on and off in the run. A lesson or a task has its own rules.
     pub fn can_switch(&self, mistake: Mistake) -> bool {
         let is_free = self.throttled.lesson.is_none() && self.throttled.task.is_none();
-        is_free && mistake.is_of(self.setup.system_kind())
+        is_free && mistake.is_of(self.setup.system)
     }
 
     /// Whether a kind of action is allowed, which only a task can deny.

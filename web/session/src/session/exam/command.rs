@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_lessons::timing::Timing;
 use glassraft_logs::{Table, TableError};
 use glassraft_practice::{Kind, LessonForm, Value};
-use glassraft_raft::{RuleChange, Setting};
+use glassraft_world::orders::{RuleChange, Setting};
 
 use crate::model::{Asked, Mistake, Query, Searched, TableTopic};
 

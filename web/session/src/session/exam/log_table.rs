@@ -7,9 +7,10 @@ use glassraft_base::{Micros, Wording};
 use glassraft_console::current_table;
 use glassraft_lessons::scene::Picture;
 use glassraft_lessons::timing::{Outcome, StepKind, Timing};
-use glassraft_raft::{Setting, Settings};
+use glassraft_raft::Settings;
 use glassraft_run::Run;
-use glassraft_share::{RunStart, TableStart};
+use glassraft_share::{Start, TableStart};
+use glassraft_world::orders::Setting;
 
 use crate::browser;
 use crate::model::{CommandError, FIRST_TABLE, Notice, Prompt, Screen, TableDraft, TableTopic};
@@ -156,7 +157,7 @@ impl TableEditor {
             let stored = browser::stored(TEXT_KEY).filter(|text| !text.trim().is_empty());
             Rc::new(TableDraft::new(
                 stored.as_deref().unwrap_or(FIRST_TABLE),
-                RunStart::default().seed,
+                Start::default().seed,
             ))
         }))
     }

@@ -1,6 +1,6 @@
 //! The page about a changed rule.
 
-use glassraft_raft::{RuleChange, Setting};
+use glassraft_world::orders::{RuleChange, Setting};
 
 use crate::model::Screen;
 use crate::words::rule_changes::{harm_lesson, harm_task, vote_lesson};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::{Assignment, Work};
-use glassraft_share::{RunStart, link};
+use glassraft_share::{Start, link};
 
 use crate::browser;
 use crate::model::{
@@ -119,7 +119,7 @@ impl Store {
         }
         let best = task.variant.and_then(|variant| {
             let (run, _) = view.progress.work_with(variant)?.attempt(variant)?;
-            let recording = link::decode_with(run, RunStart::default()).ok()?;
+            let recording = link::decode(run, Start::default()).ok()?;
             Coursework::open_attempt(task.clone(), recording, link::split_moment(run).1, false).ok()
         });
         let Some(attempt) = best else {

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use glassraft_console::prompt_node;
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_lessons::task::TaskSource;
-use glassraft_raft::{Order, Setting};
 use glassraft_run::Run;
-use glassraft_share::{Position, RunStart, link};
+use glassraft_share::{Position, Start, link};
 use glassraft_world::SystemKind;
+use glassraft_world::orders::{Order, Setting};
 
 use crate::browser;
 use crate::model::{CommandError, Mistake, PageView, Tab};
@@ -91,9 +91,9 @@ impl Store {
     /// Lets the nodes of the run make a mistake, or those of a new run if they cannot.
     fn switch(&self, mistake: Mistake, is_on: bool, view: &mut View) -> Result<(), CommandError> {
         if !view.can_switch(mistake) {
-            let start = RunStart::of_system(mistake.system());
+            let start = Start::of_system(mistake.system());
             let seed = browser::random_seed();
-            self.start_default_run(RunStart { seed, ..start }, view)?;
+            self.start_default_run(Start { seed, ..start }, view)?;
             view.picture_choice.choose(Some(Picture::Logs));
         }
         self.uncover_run(view);
@@ -102,7 +102,7 @@ impl Store {
         session.finish_opening()?;
         match mistake
             .in_paper()
-            .filter(|_| view.setup.system_kind() == SystemKind::Raft)
+            .filter(|_| view.setup.system == SystemKind::Raft)
         {
             Some(change) if is_on => session.act(vec![Order::Set(Setting::Break(change)).action()]),
             Some(change) => session.act(vec![Order::Set(Setting::Keep(change)).action()]),
@@ -125,7 +125,7 @@ fn with_context(view: &mut View) -> (&mut ExamState, ExamContext<'_>) {
         screen: &view.screen,
         page: view.page,
         progress: &view.progress,
-        system: view.setup.system_kind(),
+        system: view.setup.system,
         frame: &view.frame,
         random: browser::random(),
     };

@@ -41,7 +41,7 @@ async fn opening(file: File) -> Result<SessionCommand, FileError> {
         let backup = Backup::read(&name, bytes.into(), false).map_err(FileError::Backup)?;
         Ok(SessionCommand::OpenBackup(Rc::new(backup)))
     } else {
-        let text = decode_text(bytes).map_err(FileError::NotText)?;
+        let text = decode_text(&bytes).map_err(FileError::NotText)?;
         Ok(SessionCommand::OpenFile(Rc::new(text)))
     }
 }

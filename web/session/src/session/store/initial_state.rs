@@ -5,7 +5,7 @@ use glassraft_lessons::lecture::LectureSource;
 use glassraft_lessons::scene::SceneSource;
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Recording;
-use glassraft_share::{LinkError, RunStart, link};
+use glassraft_share::{LinkError, Start, link};
 use glassraft_world::{Setup, SystemKind};
 
 use crate::browser;
@@ -194,7 +194,7 @@ pub(super) fn open_fragment(
         let (source, pause) = lesson.map_err(invalid)?;
         let (opened, playing) = match (pause, link::run_in(fragment)) {
             (Some(number), Some(experiment)) => {
-                let recording = link::decode_with(experiment, default_start())?;
+                let recording = link::decode(experiment, default_start())?;
                 let saved = glassraft_share::Session {
                     shown,
                     ..glassraft_share::Session::of(recording, String::new())
@@ -244,7 +244,7 @@ fn open_run(
     note: Option<&HistoryNote>,
 ) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
-    let recording = link::decode_with(fragment, default_start())?;
+    let recording = link::decode(fragment, default_start())?;
     let is_older = glassraft_share::may_differ(recording.setup.behaviour, &recording.actions);
     let session: Session = match task {
         Some(linked) => Coursework::open_attempt(linked, recording, moment, is_older)?.into(),
@@ -264,7 +264,7 @@ pub(super) fn fresh_player() -> Player {
 }
 
 /// The default setup of a run with these nodes.
-pub(super) fn setup_of(start: RunStart) -> Setup {
+pub(super) fn setup_of(start: Start) -> Setup {
     Setup {
         nodes: start.nodes,
         ..Setup::of_system(start.system)
@@ -272,16 +272,16 @@ pub(super) fn setup_of(start: RunStart) -> Setup {
 }
 
 /// A run with the default number of nodes and a new seed.
-fn default_start() -> RunStart {
-    RunStart {
+fn default_start() -> Start {
+    Start {
         seed: browser::random_seed(),
-        ..RunStart::default()
+        ..Start::default()
     }
 }
 
 /// A run without actions. Its system and its number of nodes are those of `start`.
-pub(super) fn empty_recording(start: RunStart, setup: &Setup) -> Recording {
-    let setup = if setup.system_kind() == start.system {
+pub(super) fn empty_recording(start: Start, setup: &Setup) -> Recording {
+    let setup = if setup.system == start.system {
         setup.clone()
     } else {
         Setup::of_system(start.system)
@@ -307,7 +307,7 @@ pub(super) fn first_drawer(session: &Session) -> Option<Tab> {
     if session.coursework.has_lesson() || session.coursework.task().is_some() {
         return session.coursework.task().map(|_| Tab::Console);
     }
-    if session.setup().system_kind() == SystemKind::Maelstrom {
+    if session.setup().system == SystemKind::Maelstrom {
         return Some(Tab::Tables);
     }
     Tab::from_stored(&browser::stored(DRAWER_KEY)?)

@@ -1,7 +1,7 @@
 //! The runs that a lecture asks for, and the clean start that can be taken back.
 
 use glassraft_lessons::questions::{Arrangement, WhatIf};
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_world::SystemKind;
 
 use crate::browser;
@@ -64,7 +64,7 @@ impl Store {
     pub(super) fn start_fresh(&self, view: &mut View) -> Result<(), CommandError> {
         // A lesson can begin with a single node.
         let nodes = match view.throttled.lesson {
-            Some(_) => RunStart::default().nodes,
+            Some(_) => Start::default().nodes,
             None => view.cluster_size(),
         };
         self.start_fresh_with(nodes, view)
@@ -72,7 +72,7 @@ impl Store {
 
     pub(super) fn start_fresh_with(&self, nodes: u8, view: &mut View) -> Result<(), CommandError> {
         view.lecture.close_prompt();
-        let start = RunStart {
+        let start = Start {
             seed: browser::random_seed(),
             nodes,
             ..view.start
@@ -85,7 +85,7 @@ impl Store {
         system: SystemKind,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        self.start_default_run(RunStart::of_system(system), view)
+        self.start_default_run(Start::of_system(system), view)
     }
 
     /// Plays a question in a new cluster of the same size.
@@ -96,7 +96,7 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.start_default_run(
-            RunStart {
+            Start {
                 system,
                 nodes: view.cluster_size(),
                 ..view.start

@@ -158,7 +158,7 @@ impl Store {
             playing,
             speed,
             notice: initial.notice.map(Rc::new),
-            voice: initial_state::stored_voice(session.setup().system_kind()),
+            voice: initial_state::stored_voice(session.setup().system),
             theme: initial_state::stored_theme(),
             reduced_motion: browser::prefers_reduced_motion(),
             progress: Rc::new(stored_progress().unwrap_or_default()),
@@ -482,10 +482,7 @@ fn update_caption(view: &View, session: &mut Session) -> bool {
     if session.player.playback.is_gliding() || view.report().is_some() {
         return false;
     }
-    session
-        .player
-        .playback
-        .notice_quiet(view.setup.system_kind());
+    session.player.playback.notice_quiet(view.setup.system);
     let told = session.player.playback.told();
     let known = &view.throttled.insight;
     session.player.seen_by.is_none()
@@ -502,7 +499,7 @@ fn update_picture(view: &mut View, session: &mut Session) {
         .follow_observer(session.coursework.observer());
     let seen_by = view
         .picture_choice
-        .observer(view.setup.system_kind())
+        .observer(view.setup.system)
         .filter(|node| !is_real && session.player.playback.frame().node(*node).is_some());
     // The drawer closes when the view narrows to one node's knowledge, because the console and the tools reveal the whole cluster.
     view.drawer
@@ -511,7 +508,7 @@ fn update_picture(view: &mut View, session: &mut Session) {
     view.picture = if is_real {
         Picture::Cluster
     } else {
-        view.picture_choice.shown(view.setup.system_kind())
+        view.picture_choice.shown(view.setup.system)
     };
 }
 

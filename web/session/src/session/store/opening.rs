@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use glassraft_lessons::scene::SceneSource;
 use glassraft_lessons::task::TaskSource;
-use glassraft_raft::Order;
 use glassraft_run::{RecordedAction, Recording};
-use glassraft_share::{Position, RunStart, link};
+use glassraft_share::{Position, Start, link};
 use glassraft_world::Setup;
+use glassraft_world::orders::Order;
 
 use crate::browser;
 use crate::model::{
@@ -88,7 +88,7 @@ impl Store {
     pub(super) fn start_run(&self, setup: &Setup, view: &mut View) -> Result<(), CommandError> {
         let mut recording = empty_recording(view.start, setup);
         // A table and the settings with which it was loaded belong to the start.
-        let is_load = |it: &RecordedAction| matches!(Order::of(&it.action), Some(Order::Load(_)));
+        let is_load = |it: &RecordedAction| matches!(it.action.order(), Some(Order::Load(_)));
         recording.actions = self.query(|session| {
             let actions = &session.recording().actions;
             let last = actions.iter().position(is_load);
@@ -102,7 +102,7 @@ impl Store {
 
     pub(super) fn start_default_run(
         &self,
-        start: RunStart,
+        start: Start,
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.start_announced(fresh(setup_of(start), start.seed)?, view);

@@ -8,7 +8,7 @@ use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Run;
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Speed};
@@ -34,7 +34,7 @@ impl Store {
 
     /// The first screen after a click on *Step through a write*, which writes emma.
     pub fn stepping_through(system: SystemKind, nodes: u8, seed: u64) -> Self {
-        let start = RunStart {
+        let start = Start {
             nodes,
             seed,
             system,

@@ -76,12 +76,11 @@ pub(crate) fn cut_or_heal(view: &View) -> Option<SessionCommand> {
 
 /// Shows what a follower knows, or everything again.
 pub(crate) fn see_as_follower(view: &View) -> Option<SessionCommand> {
-    let nodes = view.frame.nodes.iter().filter(|_| {
-        matches!(
-            view.setup.system_kind(),
-            SystemKind::Etcd | SystemKind::Raft
-        )
-    });
+    let nodes = view
+        .frame
+        .nodes
+        .iter()
+        .filter(|_| matches!(view.setup.system, SystemKind::Etcd | SystemKind::Raft));
     let follower =
         nodes.max_by_key(|node| (node.role().is_some(), node.leader != Some(node.node)))?;
     Some(SessionCommand::SeeAs(

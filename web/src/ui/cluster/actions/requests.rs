@@ -75,7 +75,7 @@ impl Proposal {
 /// their own, so they get the one that was written last.
 fn proposed_key(store: &Store) -> String {
     let view = store.view();
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let is_typed = |key: &str| {
         view.lecture
             .form()

@@ -48,7 +48,7 @@ fn offers(view: &View, filled: &Proposal) -> Vec<Offer> {
             Request::Write if node.is_new(&filled.key) => (ask::add().to_owned(), None),
             Request::Write => (ask::replace().to_owned(), None),
             Request::WriteInSteps => (ask::in_steps().to_owned(), None),
-            Request::OfKey(other) if !other.exists_in(view.setup.system_kind()) => return None,
+            Request::OfKey(other) if !other.exists_in(view.setup.system) => return None,
             Request::OfKey(other) => (
                 other
                     .label(node.node.node, filled.read_key.as_bytes())
@@ -121,7 +121,7 @@ fn recipients(view: &View) -> Vec<(u8, String)> {
     let usual = match view.seen_by() {
         Some(node) => node.to_string(),
         None if view.frame.leader().is_none() => ask::any_node().to_owned(),
-        None if view.setup.system_kind() == SystemKind::Redis => texts::nodes::primary().to_owned(),
+        None if view.setup.system == SystemKind::Redis => texts::nodes::primary().to_owned(),
         None => texts::nodes::leader(view.voice).to_owned(),
     };
     [(0, usual)]

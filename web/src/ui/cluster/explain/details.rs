@@ -41,7 +41,7 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
             set.set(opens);
         }
     };
-    let has_rules = view.setup.system_kind().has_raft_log();
+    let has_rules = view.setup.system.has_raft_log();
     let insight = props.insight.as_ref();
     let has_plain_rule = has_rules && !*is_open && view.voice == Voice::Technical;
     let rule = insight

@@ -34,11 +34,10 @@ use story::{CurrentStep, short_name};
 #[component]
 pub(crate) fn Explain() -> Html {
     let is_new = use_view(View::is_untouched);
-    let welcome = use_view(|view| {
-        words::story_lines::welcome(view.setup.system_kind(), view.cluster_size()).text()
-    });
+    let welcome =
+        use_view(|view| words::story_lines::welcome(view.setup.system, view.cluster_size()).text());
     let has_copies =
-        use_view(|view| view.nodes() > 1 && view.setup.system_kind() != SystemKind::Maelstrom);
+        use_view(|view| view.nodes() > 1 && view.setup.system != SystemKind::Maelstrom);
     let shows_cards = use_view(|view| view.picture == Picture::Cluster);
     let is_at_end = use_view(View::is_at_end_of_story);
     let has_terms = use_view(View::explains_terms);

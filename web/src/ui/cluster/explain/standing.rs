@@ -18,7 +18,7 @@ use super::scrolling::show_latest;
 #[component]
 pub(super) fn WhereThingsStand() -> Html {
     let state = use_view(|view| view.throttled.standing.clone());
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     let nodes = use_view(|view| view.throttled.frame.nodes.len());
     let outcome = use_view(View::outcome_beyond_caption);
     let known = use_view(known_keys);

@@ -53,7 +53,7 @@ fn keyed(phrase: Phrase, topic: &Topic, names_keys: bool) -> String {
 pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     let store = use_store();
     let list = use_node_ref();
-    let (system, voice, _) = use_view(|view| (view.setup.system_kind(), view.voice, view.language));
+    let (system, voice, _) = use_view(|view| (view.setup.system, view.voice, view.language));
     let has_terms = use_view(View::explains_terms);
     let explained = move |text: &str| {
         if has_terms {
@@ -182,8 +182,7 @@ pub(super) fn CurrentStep() -> Html {
             .iter()
             .find(|item| item.lines.contains(&line))?
             .stage;
-        let plain =
-            words::story_lines::line(view.voice, view.setup.system_kind(), &story.topic, line);
+        let plain = words::story_lines::line(view.voice, view.setup.system, &story.topic, line);
         let text = keyed(plain, &story.topic, writes_need_keys(&view.throttled.frame));
         Some((words::phases::title(stage), text))
     });

@@ -96,7 +96,7 @@ pub(super) fn Card(props: &CardProps) -> Html {
             browser::focus_named_in_place("mark-next");
         }
     });
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     let stops = if *trigger == Trigger::Tour {
         marks_on_screen(system)
     } else {
@@ -153,7 +153,7 @@ struct RingProps {
 /// The ring follows a mark that moves, and passes to another example when its element has gone or changed.
 #[component]
 fn Ring(props: &RingProps) -> Html {
-    let (_now, system) = use_view(|view| (view.now, view.setup.system_kind()));
+    let (_now, system) = use_view(|view| (view.now, view.setup.system));
     let ring = use_node_ref();
     let Explained { mark, element, .. } = props.explained.clone();
     let moved = ring.clone();

@@ -119,7 +119,7 @@ impl State {
     }
 
     fn system(&self) -> SystemKind {
-        self.store.view().setup.system_kind()
+        self.store.view().setup.system
     }
 
     fn trigger(&self) -> Option<Trigger> {

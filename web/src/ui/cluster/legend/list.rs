@@ -76,7 +76,7 @@ fn samples(picture: Picture, system: SystemKind) -> Vec<(Mark, Html)> {
 
 #[component]
 pub(crate) fn Legend() -> Html {
-    let (picture, system) = use_view(|view| (view.picture, view.setup.system_kind()));
+    let (picture, system) = use_view(|view| (view.picture, view.setup.system));
     let samples = samples(picture, system);
     let without_sample = without_sample(picture);
     let item = |mark: &Mark| {

@@ -3,8 +3,8 @@
 use glassraft_base::{NodeId, Role};
 use glassraft_console::presets;
 use glassraft_lessons::sides::{Sides, move_node};
-use glassraft_raft::Order;
 use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::orders::Order;
 use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
 };
@@ -93,7 +93,7 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
             )
         });
     }
-    items.retain(|item| item.action.works_in(view.setup.system_kind()));
+    items.retain(|item| item.action.works_in(view.setup.system));
     items.retain(
         |item| !matches!(&item.choice, MenuChoice::Act(actions) if !is_allowed(view, actions)),
     );

@@ -16,7 +16,7 @@ pub(crate) fn message_card(
     whole: Option<RaftMessage>,
     own_type: Option<&str>,
 ) -> Html {
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let of_raft = if system.has_raft_log() { whole } else { None };
     let in_paper = of_raft.and_then(|message| words::message_fields::of(system, &message));
     let name = match (own_type, &in_paper) {
@@ -46,7 +46,7 @@ pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
     let flight = view.frame.in_flight.get(sent);
     let recorded = || store.query(|session| session.run().trace().get(sent)?.message());
     let whole = flight.map(InFlightMessage::message).or_else(recorded)?;
-    let is_program = view.setup.system_kind() == SystemKind::Maelstrom;
+    let is_program = view.setup.system == SystemKind::Maelstrom;
     let (own_type, line) = store.query(|session| {
         (
             if is_program {

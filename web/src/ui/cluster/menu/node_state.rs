@@ -32,7 +32,7 @@ pub(super) fn State(&StateProps { node }: &StateProps) -> Html {
 /// Raft's variables of a node, each with its name. Other protocols have no such variables, and while a question is open, they could
 /// give its answer away.
 pub(crate) fn node_facts(view: &View, id: NodeId) -> Vec<(&'static str, String)> {
-    let is_told = view.setup.system_kind().has_raft_log() && view.question().is_none();
+    let is_told = view.setup.system.has_raft_log() && view.question().is_none();
     let frame = &view.throttled.frame;
     let (true, Some(node)) = (is_told, frame.node(id)) else {
         return Vec::new();

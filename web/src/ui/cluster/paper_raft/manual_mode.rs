@@ -1,7 +1,7 @@
 //! The line that explains why nothing happens in manual mode.
 
 use glassraft_component::component;
-use glassraft_raft::{Order, Setting};
+use glassraft_world::orders::{Order, Setting};
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};

@@ -25,7 +25,7 @@ const RIGHT_PX: f64 = 190.0;
 /// The event that has just broken linearizability.
 fn just_broken(view: &View) -> Option<EventId> {
     // The violations of a student's program have a chart of their own.
-    if view.setup.system_kind() == SystemKind::Maelstrom {
+    if view.setup.system == SystemKind::Maelstrom {
         return None;
     }
     let mut promises = view.throttled.promises.iter();

@@ -167,7 +167,7 @@ pub(crate) fn TimeTools() -> Html {
     let done = show.reform(|()| None);
     let to_start = use_store().on_click(SessionCommand::GoTo(0));
     // The programs of students cannot go back.
-    let has_branches = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
+    let has_branches = use_view(|view| view.setup.system != SystemKind::Maelstrom);
     let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5],
                 size: DialogSize,
                 content: Html| {

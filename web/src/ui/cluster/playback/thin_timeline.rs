@@ -27,7 +27,7 @@ pub(crate) fn ThinTimeline() -> Html {
     let is_asking = use_view(|view| view.throttled.running_question.is_some());
     let drawn_end = if is_asking { now } else { end };
     let scene = use_view(|view| view.throttled.lesson.clone());
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     let naming = scene.is_none().then_some(Naming {
         voice,
         system,

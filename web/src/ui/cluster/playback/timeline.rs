@@ -99,7 +99,7 @@ pub(super) fn Timeline(props: &TimelineProps) -> Html {
     let past = use_view(|view| Rc::clone(&view.throttled.timeline));
     let (now, start, end) = use_times();
     let scale = Scale::new(size.width, end, scene.is_some());
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     // The moments of a lesson would cover the names.
     let naming = scene.is_none().then_some(Naming {
         voice,

@@ -79,7 +79,7 @@ impl<'a> Scale<'a> {
 /// Whether there is a chart: a promise is broken, and the user is looking back, or the programs are paused.
 pub(super) fn has_story(view: &View) -> bool {
     view.throttled.explanation.is_some()
-        && view.setup.system_kind() == SystemKind::Maelstrom
+        && view.setup.system == SystemKind::Maelstrom
         && view.frame.nodes.len() <= MAX_LANES
         && (view.throttled.stands_still() || !view.live)
 }

@@ -15,7 +15,7 @@ pub(crate) fn Explanation() -> Html {
     let store = use_store();
     let explanation = use_view(|view| view.throttled.explanation.clone());
     let (shown, voice, system) =
-        use_view(|view| (view.frame.events, view.voice, view.setup.system_kind()));
+        use_view(|view| (view.frame.events, view.voice, view.setup.system));
     let Some(explanation) = explanation else {
         return html! {};
     };

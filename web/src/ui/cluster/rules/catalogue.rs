@@ -36,7 +36,7 @@ impl Choice {
         let throttled = &view.throttled;
         let is_marked = |one: &Mistake| shown.map_or_else(|| view.makes(*one), |own| own == *one);
         Self {
-            system: shown.map_or(view.setup.system_kind(), Mistake::system),
+            system: shown.map_or(view.setup.system, Mistake::system),
             marked: Mistake::all().filter(is_marked).collect(),
             shown,
             language: view.language,

@@ -102,7 +102,7 @@ impl DecidingRule {
 
 /// Whether the line with the deciding rule is shown. The Logs view has it from the start, and the other views once the user has stepped.
 pub(crate) fn has_rule_line(view: &View) -> bool {
-    view.setup.system_kind().has_raft_log()
+    view.setup.system.has_raft_log()
         && view.lesson_chart().is_none()
         && (view.picture == Picture::Logs || view.throttled.insight.has_stepped)
 }

@@ -56,7 +56,7 @@ pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Ht
     let reasoning = reasoning(view, insight);
     let deciding = reasoning.as_ref().and_then(|known| known.deciding);
     let content = match &reasoning {
-        Some(reasoning) => checks(reasoning, view.setup.system_kind(), is_open),
+        Some(reasoning) => checks(reasoning, view.setup.system, is_open),
         None if view.is_question_open() => {
             html! { <p class="rules-empty">{ raft_rules::question_open() }</p> }
         }

@@ -65,7 +65,7 @@ pub(crate) struct ToolProps {
 
 #[component]
 pub(crate) fn Tool(props: &ToolProps) -> Html {
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     // A student's program need not report its log.
     let has_logs = use_view(|view| {
         let mut nodes = view.throttled.frame.nodes.iter();

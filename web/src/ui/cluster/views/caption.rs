@@ -148,7 +148,7 @@ fn is_first_screen(view: &View) -> bool {
         && view.is_untouched();
     is_fresh
         && view.page == PageView::Full
-        && view.setup.system_kind() == SystemKind::Etcd
+        && view.setup.system == SystemKind::Etcd
         && view.nodes() > 1
 }
 

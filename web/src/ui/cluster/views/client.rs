@@ -190,7 +190,7 @@ fn empty_promise(view: &View, node: NodeId) -> Option<(ClientStatus, Option<Read
         .exchanges()
         .iter()
         .rfind(|own| own.node == node)?;
-    if view.setup.system_kind() != SystemKind::Redis {
+    if view.setup.system != SystemKind::Redis {
         return None;
     }
     let (Asked::Write(value), Told::Ok) = (&last.asked, &last.told) else {
@@ -333,8 +333,7 @@ fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
 /// Whether a node runs. A server of ZooKeeper also closes its clients' connections while it has no leader.
 fn accepts_clients(view: &View, node: NodeId) -> bool {
     view.frame.node(node).is_some_and(|own| {
-        own.role().is_some()
-            && (own.leader.is_some() || view.setup.system_kind() != SystemKind::ZooKeeper)
+        own.role().is_some() && (own.leader.is_some() || view.setup.system != SystemKind::ZooKeeper)
     })
 }
 

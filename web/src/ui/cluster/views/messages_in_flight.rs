@@ -76,7 +76,7 @@ impl MovingMessage {
 fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
     let frame = &view.frame;
     let packet = &flight.packet;
-    view.setup.system_kind().is_alternative()
+    view.setup.system.is_alternative()
         && (flight.arrives_at.is_none() || flight.is_delayed)
         && frame
             .news(packet)
@@ -116,12 +116,12 @@ pub(super) fn moving(
             if message.is_waiting {
                 return message.news.is_some();
             }
-            let is_heartbeat = view.setup.system_kind().is_heartbeat(&message.packet);
+            let is_heartbeat = view.setup.system.is_heartbeat(&message.packet);
             shows_all || message.is_notable() || heartbeats && is_heartbeat
         });
     let shown = current_losses(view).filter(|loss| {
         let is_routine = loss.reason == LossReason::ReceiverDown && !loss.packet.kind.is_vote()
-            || view.setup.system_kind().is_heartbeat(&loss.packet)
+            || view.setup.system.is_heartbeat(&loss.packet)
             || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
         (shows_all || !is_routine) && !is_obvious(loss)
     });
@@ -151,7 +151,7 @@ pub(super) fn moving(
 fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
     let frame = &view.frame;
     let packet = &flight.packet;
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     // A member that has restarted reads for itself, which is no news to a class.
     let is_read = matches!(
         packet.kind,
@@ -178,8 +178,7 @@ fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
 /// Whether a message changes nothing only because it comes too late: it belongs to an election that is over, or its receiver has
 /// crashed. It travels on, because a class would otherwise think that it had been taken back.
 fn is_in_vain(view: &View, packet: &Packet) -> bool {
-    is_of_election(packet)
-        || is_down(view, packet.to) && !view.setup.system_kind().is_heartbeat(packet)
+    is_of_election(packet) || is_down(view, packet.to) && !view.setup.system.is_heartbeat(packet)
 }
 
 fn is_of_election(packet: &Packet) -> bool {
@@ -250,7 +249,7 @@ pub(super) fn is_acknowledgement(view: &View, packet: &Packet) -> bool {
         receiver.role() == Some(Role::Leader) && receiver.term <= packet.term.into()
     });
     let is_success = packet.kind == MessageKind::AppendResponse && !packet.reject;
-    view.setup.system_kind().has_raft_log() && is_counted && is_success && packet.index > 0
+    view.setup.system.has_raft_log() && is_counted && is_success && packet.index > 0
 }
 
 /// Whether another message on the same link says the same, and arrives earlier.

@@ -63,7 +63,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
         let caption = view.throttled.caption.as_ref()?;
         Some(words::sentence(
             view.voice,
-            view.setup.system_kind(),
+            view.setup.system,
             &caption.sentence,
         ))
     };

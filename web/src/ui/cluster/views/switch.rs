@@ -23,7 +23,7 @@ pub(super) struct PictureSwitchProps {
 #[component]
 pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
     let store = use_store();
-    let (shown, system) = use_view(|view| (view.picture, view.setup.system_kind()));
+    let (shown, system) = use_view(|view| (view.picture, view.setup.system));
     let show = |picture| store.on_click(SessionCommand::ShowPicture(picture));
     let button = |picture: Picture| {
         html! {

@@ -24,7 +24,7 @@ const SILENCE_US: Micros = 1_500_000;
 /// A node's timer. Those of Redis, ZooKeeper and Consul appear only once the leader is missed.
 pub(super) fn shown(view: &View, node: &NodeFrame) -> Option<ElectionTimer> {
     view.frame.timer(node).filter(|timer| {
-        !view.setup.system_kind().is_alternative() || view.now > timer.reset_at + SILENCE_US
+        !view.setup.system.is_alternative() || view.now > timer.reset_at + SILENCE_US
     })
 }
 

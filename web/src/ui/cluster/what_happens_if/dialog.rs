@@ -97,7 +97,7 @@ pub(crate) fn ask_by_key(key: &str, view: &View) -> Option<SessionCommand> {
 /// The questions by subject. Each button presses a pseudo-key, so it also works in the speaker view.
 #[component]
 pub(crate) fn QuestionList() -> Html {
-    let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
+    let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system));
     let futures = use_view(|view| view.throttled.futures.clone());
     let button = |name: &str, label: Html| {
         let key = pseudo_key(name);
@@ -149,7 +149,7 @@ const MAX_OFFERED_NODES: u8 = 9;
 fn Sizes() -> Html {
     let store = use_store();
     let is_offered = use_view(|view| {
-        view.page == PageView::Presenting && view.setup.system_kind() != SystemKind::Maelstrom
+        view.page == PageView::Presenting && view.setup.system != SystemKind::Maelstrom
     });
     let sizes = (1..=MAX_OFFERED_NODES).map(|nodes| {
         html! {

@@ -24,7 +24,7 @@ pub(crate) fn AskElsewhere() -> Html {
             view.throttled
                 .answered_question
                 .filter(|asked| is_offered && asked.is_comparable()),
-            view.setup.system_kind(),
+            view.setup.system,
             view.language,
         )
     });

@@ -18,7 +18,7 @@ const MAX_IN_PANEL: usize = 3;
 #[component]
 pub(crate) fn FirstQuestions() -> Html {
     let store = use_store();
-    let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
+    let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system));
     if offered.is_empty() {
         return html! { <div /> };
     }
@@ -46,7 +46,7 @@ pub(crate) fn AllQuestions() -> Html {
     let store = use_store();
     let (asked, is_empty, back) = use_view(|view| {
         let futures = &view.throttled.futures;
-        let system = view.setup.system_kind();
+        let system = view.setup.system;
         (
             view.throttled
                 .running_question

@@ -1,7 +1,8 @@
 //! The list from which the changed rules of a search are chosen.
 
 use glassraft_component::component;
-use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_raft::RuleChanges;
+use glassraft_world::orders::RuleChange;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

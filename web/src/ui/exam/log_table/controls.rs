@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_logs::{MAX_ROWS, Table};
-use glassraft_raft::{PaperRule, RuleChange, Setting};
+use glassraft_world::orders::{PaperRule, RuleChange, Setting};
 use yew::prelude::*;
 
 use crate::model::TableTopic;

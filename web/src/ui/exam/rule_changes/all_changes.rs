@@ -1,7 +1,7 @@
 //! All rules with their changes, and the lessons in which etcd breaks a rule.
 
 use glassraft_component::component;
-use glassraft_raft::RuleChange;
+use glassraft_world::orders::RuleChange;
 use yew::prelude::*;
 
 use crate::session::{ChangeCommand, use_store, use_view};

@@ -2,8 +2,8 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::notation;
-use glassraft_raft::Order;
 use glassraft_run::Frame;
+use glassraft_world::orders::Order;
 use glassraft_world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemKind};
 
 use crate::model::{FormField, FormSubject, InputError};
@@ -58,7 +58,7 @@ impl<'a> FormInput<'a> {
     /// # Errors
     /// The first field with an invalid value.
     pub(super) fn command(&self, store: &Store) -> Result<SessionCommand, FieldProblem> {
-        let system = store.view().setup.system_kind();
+        let system = store.view().setup.system;
         Ok(match self.subject {
             FormSubject::PeerUrls(_, node) => {
                 SessionCommand::SubmitLine(node, self.address(store)?)

@@ -108,7 +108,7 @@ pub(crate) fn Form(props: &FormProps) -> Html {
             aria-label={words::form::title(subject)} {onsubmit}>
             { for rows.iter().map(|row| draw(row, shown(row, subject, &typed), subject, *error, &put)) }
             { runs.map(|runs| html! { <p class="note" data-testid="timer">{ words::form::timer(runs).text() }</p> }) }
-            if subject.is_timing() { { timing_note(store.view().setup.system_kind()) } }
+            if subject.is_timing() { { timing_note(store.view().setup.system) } }
             <div class="form-buttons">
                 <Button test_id={format!("{id}-apply")} label={texts::form::apply()} submits=true
                     weight={Weight::primary_if(!typed.is_empty())} is_disabled={nothing} title={texts::form::apply_hint()} />

@@ -71,7 +71,7 @@ pub(super) fn rows(subject: FormSubject, view: &View) -> Vec<FormRow> {
         FormSubject::Clients => {
             let mut rows = clients(&frame.workload);
             // In the paper's Raft, every read is linearizable.
-            let is_paper = view.setup.system_kind() == SystemKind::Raft;
+            let is_paper = view.setup.system == SystemKind::Raft;
             rows.retain(|row| !is_paper || row.field != FormField::Serializable);
             rows
         }
@@ -141,7 +141,7 @@ fn network(view: &View, links: &[(NodeId, NodeId)]) -> Vec<FormRow> {
 fn timeouts(view: &View, only: Option<NodeId>) -> Vec<FormRow> {
     let frame = &view.frame;
     let setup = &view.setup;
-    if !matches!(setup.system_kind(), SystemKind::Etcd | SystemKind::Raft) {
+    if !matches!(setup.system, SystemKind::Etcd | SystemKind::Raft) {
         return Vec::new();
     }
     let nodes = frame

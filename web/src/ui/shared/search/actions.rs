@@ -95,7 +95,7 @@ fn show_to_others(name: &str, view: &View) -> Planned {
 pub(super) fn of_run(name: &str, store: &Store) -> Planned {
     let view = store.view();
     let run = &view.throttled;
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let tool = |tab| Ok(Effect::SendInFullPage(SessionCommand::ShowTab(tab)));
     let picture = |wanted: Picture| {
         pictures_of(system)
@@ -194,7 +194,7 @@ fn outside_tasks(planned: Planned<SessionCommand>, view: &View) -> Planned<Sessi
 }
 
 fn ask(question: WhatIf, view: &View) -> Planned<SessionCommand> {
-    match view.setup.system_kind() {
+    match view.setup.system {
         _ if view.report().is_some() => Err(Outside),
         _ if offers(view).contains(&question) => {
             Ok(SessionCommand::Arrange(Arrangement::Question(question)))
@@ -263,13 +263,13 @@ fn start_over(name: &str, view: &View) -> Planned<SessionCommand> {
         // A page that is served by a process with a cluster of its own starts no other cluster, even from a lesson.
         _ if browser::is_served_live() => Err(NotHere),
         Some(system) => Ok(SessionCommand::StartFreshOn(system)),
-        None if view.setup.system_kind() == SystemKind::Maelstrom => Err(OtherSystem),
+        None if view.setup.system == SystemKind::Maelstrom => Err(OtherSystem),
         None => Ok(SessionCommand::StartFresh),
     }
 }
 
 pub(crate) fn add_node(view: &View) -> Planned<SessionCommand> {
-    if view.setup.system_kind() != SystemKind::Etcd {
+    if view.setup.system != SystemKind::Etcd {
         return ask(WhatIf::AddNode, view);
     }
     let node = newcomer(&view.frame).ok_or(Full)?;
@@ -296,7 +296,7 @@ fn remove_node(view: &View) -> Planned<SessionCommand> {
         .filter(|member| *member != leader.node)
         .max_by_key(is_down)
         .ok_or(Unfit);
-    match view.setup.system_kind() {
+    match view.setup.system {
         SystemKind::Etcd => Ok(SessionCommand::Arrange(Arrangement::Members(
             MembershipChange::Remove(chosen?),
         ))),

@@ -119,7 +119,7 @@ fn Maker(props: &RunCopiesProps) -> Html {
     html! {
         <div class="video-maker" data-testid="film">
             <h3>{ phrase_html(&title(copies, &chosen)) }</h3>
-            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system_kind()}
+            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system}
                 drawing={drawing.clone()} {drawn} />
             <div class="video-choices">
                 { choices(("film-of", video::show()), subjects.into(), *subject, &subject) }

@@ -96,7 +96,7 @@ impl Picture {
             text,
             rule,
             view: view.lesson_chart().is_none().then_some(view.picture),
-            system: view.setup.system_kind(),
+            system: view.setup.system,
         })
     }
 

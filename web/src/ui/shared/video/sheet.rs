@@ -138,7 +138,7 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
 }
 
 fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let step = |(number, (picture, name))| Step {
         number,
         picture,

@@ -44,7 +44,7 @@ struct TermsProps {
 /// A word such as “lease” means something else outside etcd, so only the terms of the shown system are marked.
 #[component]
 fn Terms(TermsProps { text }: &TermsProps) -> Html {
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     let pieces = split_at_terms(text)
         .into_iter()
         .map(|(piece, term)| match term {

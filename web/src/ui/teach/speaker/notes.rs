@@ -101,7 +101,7 @@ fn answers(question: &PlayedQuestion) -> Vec<Answer> {
 #[component]
 pub(super) fn FreeNotes() -> Html {
     let sentence = use_view(View::caption);
-    let has_rules = use_view(|view| view.setup.system_kind().has_raft_log());
+    let has_rules = use_view(|view| view.setup.system.has_raft_log());
     html! {
         <>
             <header class="lesson"><h1>{ speaker::no_lesson() }</h1></header>

@@ -40,7 +40,6 @@ pub struct ClientLeases {
 
 impl ClientLeases {
     /// The leases of a stream that was opened at this time.
-    #[doc(hidden)]
     pub fn new(started_at: Micros) -> Self {
         Self {
             leases: Vec::new(),
@@ -77,7 +76,6 @@ impl ClientLeases {
     }
 
     /// Records a request of the user to keep a lease alive.
-    #[doc(hidden)]
     pub fn on_request(&mut self, now: Micros, is_connected: bool, lease: i64) {
         match self.get_mut(lease) {
             Some(known) => {
@@ -94,7 +92,6 @@ impl ClientLeases {
     }
 
     /// Records a response, if it is one to a keep-alive request.
-    #[doc(hidden)]
     pub fn on_stream_response(&mut self, now: Micros, response: &StreamResponse) {
         if let StreamResponse::LeaseKeepAlive(response) = response {
             self.on_response(now, response);
@@ -119,7 +116,6 @@ impl ClientLeases {
     }
 
     /// Takes note that the connection has broken.
-    #[doc(hidden)]
     pub fn on_disconnect(&mut self) {
         for known in &mut self.leases {
             known.awaits_response = false;

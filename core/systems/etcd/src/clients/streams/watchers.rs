@@ -53,7 +53,6 @@ impl ClientWatchers {
 
     /// Records a request of the user. On a disconnected stream it takes effect when the client
     /// connects again.
-    #[doc(hidden)]
     pub fn on_request(&mut self, is_connected: bool, request: &WatchRequest) {
         match &request.request {
             Some(WatchRequestUnion::Create(create)) => self.watchers.push(ClientWatcher {
@@ -77,7 +76,6 @@ impl ClientWatchers {
     }
 
     /// Records a response, if it is one to a watch.
-    #[doc(hidden)]
     pub fn on_stream_response(&mut self, response: &StreamResponse) {
         if let StreamResponse::Watch(response) = response {
             self.on_response(response);
@@ -125,7 +123,6 @@ impl ClientWatchers {
     }
 
     /// Takes note that the connection has broken.
-    #[doc(hidden)]
     pub fn on_disconnect(&mut self) {
         self.remove_canceling();
         for watcher in &mut self.watchers {

@@ -1,16 +1,14 @@
 //! The input of the reader: opened files, and the teacher's corrections of its guesses.
 
-use glassraft_base::stdio::{TextError, decode_text};
 use serde::Deserialize;
 
 /// A file that has been unpacked and decoded.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 pub struct Document {
     /// The folders and archives that contain the file, and its name, separated by `/`. A folder's own path ends with `/`.
     pub path: String,
     pub content: Content,
-    /// The encoding of the text, if it had to be guessed.
+    /// The encoding of the text, or of the names in an archive, if it had to be guessed.
     pub guessed_encoding: Option<String>,
 }
 
@@ -19,7 +17,6 @@ type Rows = Vec<(usize, Vec<String>)>;
 
 /// What a file contains.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[non_exhaustive]
 pub enum Content {
     /// Text in any format. A folder has an empty one.
     Text(String),
@@ -43,7 +40,6 @@ impl Document {
 
 /// How the teacher wants tables to be read. Whatever is left empty is guessed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Overrides {
     /// The line that holds the headings, or 0 if there are none.
     pub heading_row: Option<usize>,
@@ -51,19 +47,4 @@ pub struct Overrides {
     pub name_columns: String,
     /// The only columns in which links count: headings, letters or numbers, separated by commas.
     pub link_columns: String,
-}
-
-/// The text of a file with hand-ins, for programs without a library for encodings. A file that is not Unicode is read as
-/// Latin-1, which can misspell a name but never changes a link.
-///
-/// # Errors
-/// The file is a workbook, or damaged UTF-16.
-pub fn decode(bytes: &[u8]) -> Result<String, String> {
-    if bytes.starts_with(b"PK\x03\x04") {
-        return Err("it is a workbook or an archive; save the spreadsheet as CSV".to_owned());
-    }
-    match decode_text(bytes.to_vec()) {
-        Err(TextError::NotUtf8 { .. }) => Ok(bytes.iter().copied().map(char::from).collect()),
-        decoded => decoded.map_err(|error| error.to_string()),
-    }
 }

@@ -51,6 +51,19 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
             wording!("Students who have their own file or folder were named after it."),
         );
     }
+    for document in documents {
+        if let Some((archive, encoding)) = document
+            .path
+            .strip_suffix('/')
+            .zip(document.guessed_encoding.clone())
+        {
+            roster.notes.push(wording!(
+                "The file names in {archive} are not Unicode, so they were read as {encoding}.",
+                archive = printable(archive),
+                encoding = encoding
+            ));
+        }
+    }
     let files = Vec::from_iter(entries.iter().flat_map(Entry::files));
     let mut unreadable = 0_usize;
     for document in &files {

@@ -30,7 +30,7 @@ mod tree;
 mod vocabulary;
 mod wrapping;
 
-pub use document::{Content, Document, Overrides, decode};
+pub use document::{Content, Document, Overrides};
 pub use export::{Earned, Export, Filled, Policy, Results};
 pub use platforms::{attachment, date_of, is_named_by_platform};
 pub use roster::{Roster, Student};

@@ -23,7 +23,6 @@ const MAX_QUOTED_CHARS: usize = 60;
 
 /// The students of a class, in the order of the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Roster {
     /// The headings of the columns that identify a student, as the input spells and orders them.
     pub headings: Vec<String>,
@@ -36,7 +35,6 @@ pub struct Roster {
 
 /// The rows, files and folders of one person. Someone whose rows cannot be joined with certainty appears twice.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Student {
     /// The line in the file. Further files continue the count, so no two students share a line.
     pub line: usize,
@@ -51,7 +49,6 @@ pub struct Student {
     /// The lines of the hand-ins that may be this student's, too.
     pub(super) may_be: Vec<usize>,
     /// Whether the input has a class list that lacks this student.
-    #[doc(hidden)]
     pub is_unlisted: bool,
     /// When the work was handed in, if the platform says so.
     pub(crate) date: Option<Date>,
@@ -75,7 +72,6 @@ impl Student {
     }
 
     /// For a student without a link: why the teacher has to decide whether it is missing.
-    #[doc(hidden)]
     #[must_use]
     pub fn doubt(&self) -> Option<String> {
         let lines = Vec::from_iter(self.may_be.iter().map(usize::to_string)).join(" or ");

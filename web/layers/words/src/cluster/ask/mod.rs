@@ -68,7 +68,7 @@ impl KeyRequest {
 
 impl Asked<'_> {
     pub fn takes_writes(self) -> bool {
-        let forwards = self.setup.system_kind() != SystemKind::Redis;
+        let forwards = self.setup.system != SystemKind::Redis;
         self.node
             .role()
             .is_some_and(|role| forwards || role == Role::Leader)
@@ -83,7 +83,7 @@ impl Asked<'_> {
             NodeState::Up(_) if !self.takes_writes() => Some(ask::replica(node)),
             NodeState::Up(_) => {
                 let (parent, _) = key.rsplit_once('/')?;
-                if self.setup.system_kind() != SystemKind::ZooKeeper {
+                if self.setup.system != SystemKind::ZooKeeper {
                     return None;
                 }
                 (parent.starts_with('/') && self.is_new(parent))
@@ -102,7 +102,7 @@ impl Asked<'_> {
                 .nodes
                 .iter()
                 .all(|node| node.next_options.is_none());
-        Some(match (request, self.setup.system_kind()) {
+        Some(match (request, self.setup.system) {
             (KeyRequest::Delete, _) | (_, SystemKind::Maelstrom) => return None,
             (KeyRequest::ReadOwnCopy, SystemKind::Etcd) => ask::serializable(),
             (KeyRequest::ReadOwnCopy, _) => ask::local(),
@@ -127,7 +127,7 @@ impl Asked<'_> {
         if request == KeyRequest::Delete && !(self.takes_writes() && exists()) {
             return None;
         }
-        let (start, end) = request.command(self.setup.system_kind())?;
+        let (start, end) = request.command(self.setup.system)?;
         Some(self.with_program(format!(
             "{start} {}{end}",
             self.operands(typed, None).ok()?.0
@@ -151,7 +151,7 @@ impl Asked<'_> {
     pub fn write(self, key: &str, value: &str) -> Result<String, DraftError> {
         let (first, second) = self.operands(key, Some(value))?;
         Ok(self.with_program(write_line(
-            self.setup.system_kind(),
+            self.setup.system,
             &first,
             &second,
             self.is_new(key),
@@ -161,11 +161,7 @@ impl Asked<'_> {
     /// A key and a value as the system's client reads them.
     fn operands(self, key: &str, value: Option<&str>) -> Result<(String, String), DraftError> {
         let text = value.unwrap_or_default();
-        let end_of_options = match (
-            self.setup.system_kind(),
-            key.chars().next(),
-            text.chars().next(),
-        ) {
+        let end_of_options = match (self.setup.system, key.chars().next(), text.chars().next()) {
             (SystemKind::ZooKeeper, Some(first), _) if first != '/' => {
                 return Err(DraftError::NeedsSlash);
             }
@@ -185,7 +181,7 @@ impl Asked<'_> {
     /// The session at a node takes one command at a time and has its own rules for quotes. If either is in the way, the shell
     /// starts another client.
     fn with_program(self, line: String) -> String {
-        let system = self.setup.system_kind();
+        let system = self.setup.system;
         let has_sessions = matches!(
             system,
             SystemKind::Raft | SystemKind::Redis | SystemKind::ZooKeeper

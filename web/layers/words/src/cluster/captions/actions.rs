@@ -6,12 +6,14 @@ use std::rc::Rc;
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::notation;
 use glassraft_world::{
-    Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, Reseed, TimeoutRange,
+    Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, TimeoutRange,
 };
 
 use crate::texts::{
     Argument, Phrase, Voice, actions, common, duration, futures, list, phrase, stops, timing,
 };
+
+use super::paper;
 
 pub(crate) fn acted(voice: Voice, action: &Action) -> Phrase {
     match action {
@@ -21,16 +23,17 @@ pub(crate) fn acted(voice: Voice, action: &Action) -> Phrase {
         Action::OpenStream { node, .. } => actions::open_stream(*node),
         Action::SendOnStream { stream, .. } => actions::send_on_stream(stream.0),
         Action::CloseStream { stream } => actions::close_stream(stream.0),
-        _ if Reseed::of(action).is_some() => futures::reseeded().into(),
-        _ if let Some(order) = TimeoutRange::of(action) => timeouts(order),
-        Action::StartProgram { node, .. } if let Some(order) = NewCluster::of(action) => {
-            match order {
-                NewCluster::Forced { .. } => actions::force_new_cluster(*node),
-                NewCluster::Empty { members, .. } => {
-                    phrase!(actions::NewCluster, node, members = names(&members))
-                }
+        Action::Reseed { .. } => futures::reseeded().into(),
+        Action::TimeoutRange(range) => timeouts(*range),
+        Action::Order { node, order } => paper::order(*node, order),
+        // These have no event, so there is nothing to tell.
+        Action::Dial(_) | Action::Memo { .. } => Phrase::default(),
+        Action::NewCluster { node, cluster } => match cluster {
+            NewCluster::Forced { .. } => actions::force_new_cluster(*node),
+            NewCluster::Empty { members, .. } => {
+                phrase!(actions::NewCluster, node, members = names(members))
             }
-        }
+        },
         Action::StartProgram { node, words } => {
             phrase!(actions::StartProgram, node, command = words.join(" "))
         }

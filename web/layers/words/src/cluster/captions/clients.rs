@@ -3,7 +3,6 @@
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Error;
 use glassraft_explanation::narration::{Sentence, Subject};
-use glassraft_world::{CallKind, ClientMove, MoveReason};
 
 use crate::cluster::kubernetes;
 use crate::shared::names::{entry, key, lease_id, typed, value};
@@ -67,24 +66,6 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
         }
         _ => Phrase::default(),
     }
-}
-
-/// Why a client of etcd has left its node and what it does at the next, if the sentence is about such a move.
-pub(crate) fn moved(sentence: &Sentence) -> Option<Phrase> {
-    let Sentence::Program { node, event } = sentence else {
-        return None;
-    };
-    let ClientMove { call, from, reason } = ClientMove::of(event)?;
-    let cause = match reason {
-        MoveReason::Unreachable => clients::left_unreachable(from),
-        MoveReason::Learner => clients::left_learner(from),
-        MoveReason::Failed => clients::left_after_error(from),
-    };
-    Some(cause.then(match call {
-        CallKind::Request => clients::moves_request(*node),
-        CallKind::Watch => clients::moves_watch(*node),
-        CallKind::KeepAlive => clients::moves_lease(*node),
-    }))
 }
 
 fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phrase {

@@ -2,8 +2,9 @@
 
 use glassraft_base::{Configuration, HaltReason, NodeId, Role};
 use glassraft_explanation::narration::Sentence;
-use glassraft_raft::{Order, Request, Setting, Settings};
-use glassraft_world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
+use glassraft_raft::Settings;
+use glassraft_world::orders::{Deferral, Order, Request, Setting};
+use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::cluster::systems;
 use crate::model::{Call, as_shown};
@@ -18,10 +19,6 @@ const VOICE: Voice = Voice::Technical;
 /// The words for a sentence in the paper's Raft; `None` if those for etcd are true of it too.
 pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
     match sentence {
-        Sentence::Acted { action } => match &**action {
-            Action::StartProgram { node, .. } => order(*node, Order::of(action)?),
-            _ => None,
-        },
         Sentence::Halted {
             node,
             reason: HaltReason::LogLost,
@@ -86,24 +83,28 @@ fn message(packet: &Packet) -> Option<Phrase> {
     })
 }
 
-pub(crate) fn order(node: NodeId, order: Order) -> Option<Phrase> {
-    Some(match order {
+pub(crate) fn order(node: NodeId, order: &Order) -> Phrase {
+    match order {
         Order::Load(_) => paper::loaded().into(),
-        Order::Set(changed) => setting(changed)?,
+        Order::Set(changed) => setting(*changed),
         Order::Hand { from, request } => {
             let name = match request {
                 Request::RequestVote { .. } => Call::RequestVote.name(),
                 Request::InstallSnapshot { .. } => Call::InstallSnapshot.name(),
-                _ => Call::AppendEntries.name(),
+                Request::AppendEntries { .. } => Call::AppendEntries.name(),
             };
             phrase!(paper::Handed, node, name, from)
         }
         Order::Stand { .. } => actions::campaign(VOICE, node),
         Order::Propose { count } => phrase!(paper::Propose, node, count),
         Order::ProposeRival => phrase!(paper::Propose, node, count = 1_u64),
-        Order::Members(members) => whole_paper::first_members(list(members)),
+        Order::Members(members) => whole_paper::first_members(list(members.iter().copied())),
         Order::Reconfigure(members) => {
-            phrase!(whole_paper::Reconfigure, node, members = list(members))
+            phrase!(
+                whole_paper::Reconfigure,
+                node,
+                members = list(members.iter().copied())
+            )
         }
         Order::AddMember(member) => phrase!(whole_paper::Add, node, member),
         Order::RemoveMember(member) => phrase!(whole_paper::Remove, node, member),
@@ -112,12 +113,13 @@ pub(crate) fn order(node: NodeId, order: Order) -> Option<Phrase> {
         Order::Timeouts(_) => whole_paper::set_timeout(node),
         Order::Hold { to, .. } => phrase!(paper::HoldNext, node, to),
         Order::Replicate { to, .. } => phrase!(paper::Replicate, node, to),
-        _ => return None,
-    })
+        Order::Defer(Deferral::Nothing) => paper::defers_nothing(node),
+        Order::Defer(_) => paper::defers(node),
+    }
 }
 
-fn setting(setting: Setting) -> Option<Phrase> {
-    Some(match setting {
+fn setting(setting: Setting) -> Phrase {
+    match setting {
         Setting::NoOp(is_on) => paper::set_no_op(is_on),
         Setting::FastBackUp(is_on) => paper::set_fast_back_up(is_on),
         Setting::MaxEntries(count) => paper::set_max_entries(count.unwrap_or(0)),
@@ -136,16 +138,15 @@ fn setting(setting: Setting) -> Option<Phrase> {
                 name
             )
         }
-        _ => return None,
-    })
+    }
 }
 
 /// What the nodes do not do by themselves; `None` if they do everything.
 pub fn manual_mode(settings: Settings) -> Option<Phrase> {
     match (settings.timers(), settings.sending()) {
         (true, true) => None,
-        (false, true) => setting(Setting::Timers(false)),
-        (true, false) => setting(Setting::Sending(false)),
+        (false, true) => Some(setting(Setting::Timers(false))),
+        (true, false) => Some(setting(Setting::Sending(false))),
         (false, false) => Some(paper::manual_mode().into()),
     }
 }

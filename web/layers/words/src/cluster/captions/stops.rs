@@ -53,7 +53,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 event: ProgramEvent::Printed(output),
             },
             _,
-        ) if setup.system_kind().is_alternative() && output.outcome == Some(Outcome::Unknown) => {
+        ) if setup.system.is_alternative() && output.outcome == Some(Outcome::Unknown) => {
             systems::client_cannot_tell(*at)
         }
         // Only the catalog tells whether a key belongs to a lock. The voice that explains etcd as a library does not speak of queues.
@@ -66,13 +66,13 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         }
         Highlight::Narrated(said @ Sentence::Crashed { node: crashed, .. }, _)
             if *crashed == node
-                && setup.system_kind().has_raft_log()
+                && setup.system.has_raft_log()
                 && let Some(votes) = votes_at_crash(stop) =>
         {
-            sentence(voice, setup.system_kind(), said).then(votes)
+            sentence(voice, setup.system, said).then(votes)
         }
         Highlight::Narrated(said, _) => {
-            let told = sentence(voice, setup.system_kind(), said);
+            let told = sentence(voice, setup.system, said);
             if stop.names_keys {
                 keyed_writes::sentence(told, said)
             } else {
@@ -86,7 +86,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 subject: subject.clone(),
                 down: stop.is.role().is_none(),
             };
-            let told = sentence(voice, setup.system_kind(), &asked);
+            let told = sentence(voice, setup.system, &asked);
             if stop.names_keys {
                 keyed_writes::introduced(told, subject)
             } else {
@@ -107,7 +107,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             .map(|step| rules::plain_sentence(step, setup))
             .unwrap_or_default(),
         Highlight::Actions(taken) => actions::several(taken, stop.nodes, |action| {
-            sentence(voice, setup.system_kind(), &Sentence::Acted { action })
+            sentence(voice, setup.system, &Sentence::Acted { action })
         }),
         Highlight::Forwarded(leader) => phrase!(stops::Forwards, node, leader),
         Highlight::Redirected(leader) => phrase!(stops::Redirects, node, leader),
@@ -183,7 +183,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Ignored { candidate, leader } if *leader == node => {
             phrase!(stops::LeaderIgnores, node, candidate, term)
         }
-        Highlight::Ignored { candidate, leader } if setup.system_kind() == SystemKind::Consul => {
+        Highlight::Ignored { candidate, leader } if setup.system == SystemKind::Consul => {
             phrase!(consul::Loyal, node, candidate, leader)
         }
         Highlight::Ignored { candidate, leader } => {

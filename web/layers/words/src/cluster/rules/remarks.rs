@@ -44,7 +44,7 @@ pub(super) fn worded(remark: Remark) -> Phrase {
         {
             Remark::Several { sentences } => sentences.into_iter().map(worded).reduce(Phrase::then).unwrap_or_default(),
             Remark::Obeys { node, order, title } => {
-                order.and_then(|given| obeyed(node, given)).unwrap_or_else(|| raft_rules::title_as_sentence(worded(*title)))
+                order.map_or_else(|| raft_rules::title_as_sentence(worded(*title)), |given| obeyed(node, &given))
             }
             Remark::Uses { node, members } => configuration(node, &members),
             Remark::Describes { changed } => {

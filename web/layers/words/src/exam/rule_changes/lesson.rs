@@ -4,8 +4,8 @@ use glassraft_console::notation;
 use glassraft_lessons::harm::{Harm, Script, has_task};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
 use glassraft_logs::Table;
-use glassraft_raft::RuleChange;
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::LogEntry;
 
 use crate::cluster::promises;

@@ -1,7 +1,7 @@
 //! The changes of the paper's Raft under the headings of their rules, narrowed down by a filter.
 
 use glassraft_lessons::harm::Harm;
-use glassraft_raft::{PaperRule, RuleChange};
+use glassraft_world::orders::{PaperRule, RuleChange};
 use glassraft_world::promises::Promise;
 
 use crate::cluster::rules::{Group, GroupWords as _};

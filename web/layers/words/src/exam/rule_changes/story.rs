@@ -6,8 +6,8 @@ use glassraft_base::markers::RETRY;
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::Sentence;
 use glassraft_lessons::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
-use glassraft_raft::{Order, RuleChange};
 use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::orders::{Order, RuleChange};
 use glassraft_world::{
     Action, EventId, EventKind, MessageFault, MessageKind, NodeEvent, ProgramEvent, SystemKind,
 };
@@ -261,7 +261,7 @@ impl Told<'_> {
             } if self.is_interrupted(*node) => return Some(rule_changes::interrupted(*node)),
             _ => return None,
         };
-        Some(match (&**action, Order::of(action)) {
+        Some(match (&**action, action.order().cloned()) {
             // A crash is told together with its restart, if there is one.
             (Action::Crash { .. }, _) if self.has_acted(&Action::Restart { node }) => return None,
             (_, Some(Order::CrashInSnapshot)) => return None,

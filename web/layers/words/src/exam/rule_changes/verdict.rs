@@ -2,8 +2,8 @@
 
 use glassraft_base::{BrokenRule, Wording};
 use glassraft_lessons::harm::{self, Harm, Script, Searched};
-use glassraft_raft::{PaperRule, RuleChange};
 use glassraft_world::SystemKind;
+use glassraft_world::orders::{PaperRule, RuleChange};
 use glassraft_world::promises::Promise;
 
 use crate::cluster::promises;

@@ -13,9 +13,7 @@ use crate::words::{self, Phrase};
 impl View {
     /// Whether the terms in sentences lead to their explanations, which are about Raft and appear only when the whole app is shown.
     pub fn explains_terms(&self) -> bool {
-        self.page == PageView::Full
-            && self.setup.system_kind().has_raft_log()
-            && self.report().is_none()
+        self.page == PageView::Full && self.setup.system.has_raft_log() && self.report().is_none()
     }
 
     /// The outcome, once the story has come to it.
@@ -27,7 +25,7 @@ impl View {
     fn outcome_caption(&self) -> Option<Phrase> {
         Some(words::outcome::caption(
             self.voice,
-            self.setup.system_kind(),
+            self.setup.system,
             self.outcome()?,
             writes_need_keys(&self.throttled.frame),
         ))
@@ -37,7 +35,7 @@ impl View {
     pub fn outcome_in_full(&self) -> Option<Phrase> {
         Some(words::outcome::in_full(
             self.voice,
-            self.setup.system_kind(),
+            self.setup.system,
             self.outcome()?,
             writes_need_keys(&self.throttled.frame),
         ))
@@ -48,7 +46,7 @@ impl View {
         words::outcome::beyond(
             &self.story_caption()?,
             self.voice,
-            self.setup.system_kind(),
+            self.setup.system,
             self.outcome()?,
             writes_need_keys(&self.throttled.frame),
         )
@@ -64,12 +62,7 @@ impl View {
             &ending.action.highlights[0],
         );
         let outcome = ending.outcome.iter().map(|own| {
-            words::outcome::caption(
-                self.voice,
-                self.setup.system_kind(),
-                own,
-                ending.action.names_keys,
-            )
+            words::outcome::caption(self.voice, self.setup.system, own, ending.action.names_keys)
         });
         Some(outcome.fold(action, Phrase::then))
     }
@@ -108,7 +101,7 @@ impl View {
             (_, Some(_)) => return told,
             (_, None) => &self.throttled.caption.as_ref()?.sentence,
         };
-        let system = self.setup.system_kind();
+        let system = self.setup.system;
         let sentence = told.unwrap_or_else(|| {
             let plain = words::sentence(self.voice, system, cause);
             if self.names_keys() {

@@ -46,7 +46,7 @@ fn is_setting(action: &Action) -> bool {
     match action {
         Action::Link { change, .. } => !is_cut(change),
         Action::Disk { .. } => true,
-        _ => action.is_order(),
+        _ => action.steers_nodes(),
     }
 }
 

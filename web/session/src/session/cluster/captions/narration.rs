@@ -49,7 +49,7 @@ const QUIET_AFTER_US: Micros = 300_000;
 /// has happened since.
 pub(crate) fn caption_at(run: &Run, frame: &Frame, now: Micros) -> Option<Caption> {
     let last = last_caption(run, frame.events);
-    quiet_caption(frame, now, run.setup().system_kind(), last.as_ref()).or(last)
+    quiet_caption(frame, now, run.setup().system, last.as_ref()).or(last)
 }
 
 /// A sentence about the whole cluster, if it is at rest and the last sentence is old.

@@ -56,7 +56,7 @@ impl ToldPhase {
         let names_keys = self.stop.as_ref().is_some_and(|stop| stop.names_keys);
         let of_sentence = || {
             let sentence = self.sentence.as_ref()?;
-            let plain = words::sentence(voice, setup.system_kind(), sentence);
+            let plain = words::sentence(voice, setup.system, sentence);
             Some(if names_keys {
                 words::keyed_writes::sentence(plain, sentence)
             } else {
@@ -71,7 +71,7 @@ impl ToldPhase {
                     .fold(words::stops::caption(voice, setup, stop), Phrase::then),
             )
         };
-        words::phases::caption(voice, setup.system_kind(), &self.phase.content, names_keys)
+        words::phases::caption(voice, setup.system, &self.phase.content, names_keys)
             .or_else(of_sentence)
             .or_else(of_stop)
             .unwrap_or_default()
@@ -82,13 +82,13 @@ impl ToldPhase {
         let Highlight::Narrated(cause, _) = &stop.highlights[0] else {
             return None;
         };
-        let situation = match Situation::of_system(&self.frame, setup.system_kind()) {
+        let situation = match Situation::of_system(&self.frame, setup.system) {
             lasting @ (Situation::NoMajority { .. } | Situation::PausedLeader { .. }) => lasting,
             cut_off @ Situation::Unheard { leader } if !has_quorum(&self.frame, leader) => cut_off,
             _ => Situation::NoLeader,
         };
         words::after(
-            setup.system_kind(),
+            setup.system,
             cause,
             &situation,
             has_pre_vote(&self.frame, &setup.options),

@@ -53,7 +53,7 @@ impl Player {
 
     /// Fails if the nodes are students' programs, because only the live cluster runs them. The error says whether the user may only watch.
     pub(crate) fn check_programs(&self) -> Result<(), CommandError> {
-        if self.run().setup().system_kind() != SystemKind::Maelstrom {
+        if self.run().setup().system != SystemKind::Maelstrom {
             return Ok(());
         }
         Err(

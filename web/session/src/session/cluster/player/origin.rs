@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use glassraft_catalog::bbolt::is_database;
 use glassraft_run::Recording;
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_share::backup::Backup;
 
 /// What a run had before the user took over, and which data it has got from outside.
 pub(crate) struct Origin {
-    start: RunStart,
+    start: Start,
     /// How many of the first actions are the app's own.
     prepared: usize,
     /// Whether the run is complete. It is not while a saved session is being restored, or if that has failed.
@@ -22,7 +22,7 @@ pub(crate) struct Origin {
 
 impl Origin {
     /// The origin of a run that begins empty.
-    pub(crate) fn new(start: RunStart) -> Self {
+    pub(crate) fn new(start: Start) -> Self {
         Self {
             start,
             prepared: 0,
@@ -33,7 +33,7 @@ impl Origin {
     }
 
     /// The system, the number of nodes and the seed.
-    pub(crate) fn start(&self) -> RunStart {
+    pub(crate) fn start(&self) -> Start {
         self.start
     }
 

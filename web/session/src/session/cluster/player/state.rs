@@ -7,7 +7,7 @@ use glassraft_console::Console;
 use glassraft_explanation::knowledge::NodeObserver;
 use glassraft_explanation::outcome::Standing;
 use glassraft_run::{BranchId, Branches, Recording, Run};
-use glassraft_share::RunStart;
+use glassraft_share::Start;
 use glassraft_world::{Setup, SetupError};
 
 use crate::model::Notice;
@@ -58,7 +58,7 @@ pub(crate) struct Player {
 impl Player {
     /// A player at the start of a new run.
     pub(crate) fn new(setup: Setup, seed: u64) -> Result<Self, SetupError> {
-        let start = RunStart::new(&setup, seed);
+        let start = Start::new(&setup, seed);
         let mut player = Self {
             origin: Origin::new(start),
             branches: Branches::new(Run::new(setup, seed)?, FIRST_BRANCH)

@@ -37,7 +37,7 @@ pub struct ClientRequest {
 impl ClientRow {
     /// The requests between two times. Those of users come first.
     pub(crate) fn between(from: Micros, to: Micros, run: &Run) -> Vec<Self> {
-        if run.setup().system_kind() != SystemKind::Maelstrom {
+        if run.setup().system != SystemKind::Maelstrom {
             return Vec::new();
         }
         let programs = &run.frame().programs;

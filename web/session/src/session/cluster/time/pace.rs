@@ -98,9 +98,7 @@ pub(crate) fn while_news_flies(
         .in_flight
         .iter()
         .filter(is_moving)
-        .filter(|message| {
-            !(setup.system_kind().has_raft_log() && is_futile(frame, &message.packet))
-        })
+        .filter(|message| !(setup.system.has_raft_log() && is_futile(frame, &message.packet)))
         .filter(|message| frame.news(&message.packet).is_some());
     let flight_us = |message: &InFlightMessage| message.arrives_at.unwrap_or(0) - message.sent_at;
     // On a slow link, a message takes no more real time than on another.
@@ -176,7 +174,7 @@ impl Pace {
     pub(crate) fn of(trace: &Trace, setup: &Setup) -> Self {
         let mut busy: Vec<(Micros, Micros)> = Vec::new();
         let events = trace.since(EventId(0)).map(|(_, event)| event);
-        for event in events.filter(|event| is_notable(setup.system_kind(), &event.kind)) {
+        for event in events.filter(|event| is_notable(setup.system, &event.kind)) {
             match busy.last_mut() {
                 Some((_, end)) if event.at <= *end + MAX_BUSY_GAP_US => *end = event.at,
                 _ => busy.push((event.at, event.at)),

@@ -104,7 +104,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     };
     let mut steps: Vec<Step> = Vec::new();
     let mut is_answered = false;
-    let has_majority = run.setup().system_kind() != SystemKind::Redis;
+    let has_majority = run.setup().system != SystemKind::Redis;
     for told in &around[first..] {
         let has = |wanted: fn(StepName) -> bool| steps.iter().any(|(_, name)| wanted(*name));
         let is_logged = has(|name| name == StepName::Logged);
@@ -200,7 +200,7 @@ fn applications(run: &Run, committed: Position, written: &Subject) -> Option<Vec
 
 /// The moment at which a change is seen. The servers of other systems than etcd report their keys after it.
 fn settled(run: &Run, moment: Position) -> Position {
-    let reports = run.setup().system_kind() != SystemKind::Etcd;
+    let reports = run.setup().system != SystemKind::Etcd;
     let later = if reports {
         run.event_count_at(moment.at).ok()
     } else {

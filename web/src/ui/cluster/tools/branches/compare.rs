@@ -25,7 +25,7 @@ pub(super) struct CompareProps {
 pub(super) fn Compare(props: &CompareProps) -> Html {
     let store = use_store();
     let (branches, active, findings) = use_branches();
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     let pair = use_state_eq(|| [None::<BranchId>; 2]);
     if branches.len() < 2 {
         return html! { <p class="note">{ texts::branches::only_one() }</p> };

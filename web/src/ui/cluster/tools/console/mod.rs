@@ -131,12 +131,7 @@ fn Entries() -> Html {
     });
     let (entries, paused, reader, system) = use_view(|view| {
         let entries = PtrEq(Rc::clone(&view.entries));
-        (
-            entries,
-            !view.playing,
-            view.input_reader,
-            view.setup.system_kind(),
-        )
+        (entries, !view.playing, view.input_reader, view.setup.system)
     });
     let examples = words::systems::examples(system)
         .split_inclusive("·  ")

@@ -25,7 +25,7 @@ const MAX_ROWS: usize = 6;
 pub(super) fn Prompt() -> Html {
     let store = use_store();
     let (nodes, reader, system) =
-        use_view(|view| (view.nodes(), view.input_reader, view.setup.system_kind()));
+        use_view(|view| (view.nodes(), view.input_reader, view.setup.system));
     let node = use_kept_state("console node", 1_u8);
     // The hints of a task assume its own prompt, which differs between variants.
     let assumed = use_view(|view| {

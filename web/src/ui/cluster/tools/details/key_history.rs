@@ -48,7 +48,7 @@ fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
         )
     });
     let view = store.view();
-    let table = match view.setup.system_kind() {
+    let table = match view.setup.system {
         SystemKind::Etcd => revisions(&store, of, on_leave),
         _ => values(&store, of, on_leave),
     };

@@ -169,7 +169,7 @@ fn first_difference(one: &NodeFrame, longest: &NodeFrame, has_mistakes: bool) ->
 #[component]
 pub(crate) fn LogTable() -> Html {
     let logs = use_view(Logs::of);
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     let entries = use_memo((logs.clone(), system), |(logs, system)| {
         Entries::of(&logs.nodes, *system == SystemKind::Maelstrom)
     });

@@ -126,7 +126,7 @@ impl EventContext {
             nodes: u8::try_from(throttled.frame.nodes.len()).unwrap_or(u8::MAX),
             playing: view.playing,
             voice: view.voice,
-            system: view.setup.system_kind(),
+            system: view.setup.system,
         }
     }
 }

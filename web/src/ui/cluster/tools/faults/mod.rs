@@ -22,13 +22,8 @@ use partitions::Partitions;
 #[component]
 pub(crate) fn Lab() -> Html {
     // The key discards unapplied input when another run starts.
-    let (run, has_links, system) = use_view(|view| {
-        (
-            view.runs,
-            view.frame.nodes.len() > 1,
-            view.setup.system_kind(),
-        )
-    });
+    let (run, has_links, system) =
+        use_view(|view| (view.runs, view.frame.nodes.len() > 1, view.setup.system));
     let form = |subject: FormSubject| html! { <Form key={run} {subject} /> };
     html! {
         <div class="lab scroller" tabindex="-1">

@@ -23,7 +23,7 @@ pub(super) struct BrokenRulesLabelProps {
 
 #[component]
 pub(super) fn BrokenRulesLabel(props: &BrokenRulesLabelProps) -> Html {
-    let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
+    let (names, system) = use_view(|view| (view.modifications(), view.setup.system));
     let is_named = use_view(names_changes);
     if names.is_empty() {
         return html! {};

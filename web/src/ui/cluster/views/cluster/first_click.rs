@@ -60,11 +60,7 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
             .frame
             .leader()
             .filter(|node| is_wanted && !has_meter(view, node))?;
-        Some((
-            leader.node.index(),
-            view.setup.system_kind(),
-            is_quiet(view),
-        ))
+        Some((leader.node.index(), view.setup.system, is_quiet(view)))
     });
     let label = idle.and_then(|(leader, system, has_free_band)| {
         let lines = [

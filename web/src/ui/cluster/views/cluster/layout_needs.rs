@@ -21,7 +21,7 @@ pub(in crate::ui::cluster::views) fn use_needs() -> Needs {
         Needs {
             nodes: view.frame.nodes.len(),
             sides: Sides::of(&view.frame),
-            base: match view.setup.system_kind() {
+            base: match view.setup.system {
                 SystemKind::Maelstrom => Base::ProgramEnds,
                 _ if view.picture_choice.has_enlarged_catalogs() && view.report().is_none() => {
                     Base::EnlargedCatalogs

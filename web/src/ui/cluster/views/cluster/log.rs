@@ -83,7 +83,7 @@ fn use_has_arrived(index: u64, cell: Option<&Cell>) -> bool {
 pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let row = &props.row;
     let width = props.width;
-    let system = use_store().view().setup.system_kind();
+    let system = use_store().view().setup.system;
     let first = *row.indexes.start();
     let index = *row.indexes.end();
     let has_arrived = use_has_arrived(index, props.cell.as_ref());

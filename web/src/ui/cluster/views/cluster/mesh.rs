@@ -44,7 +44,7 @@ pub(crate) fn is_mesh(view: &View) -> bool {
     let frame = &view.frame;
     let is_tested = frame.topology != Topology::Total || frame.uses_service.contains(&true);
     let is_wide = frame.nodes.len() > MAX_COLUMNS;
-    view.setup.system_kind() == SystemKind::Maelstrom
+    view.setup.system == SystemKind::Maelstrom
         && (frame.nodes.len() > MAX_NODES.into() || (is_tested || is_wide) && !has_terms(frame))
 }
 

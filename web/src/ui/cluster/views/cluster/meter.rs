@@ -118,15 +118,15 @@ fn count(view: &View, node: &NodeFrame) -> Option<Count> {
     let frame = &view.frame;
     // The other systems have other rules for what is committed.
     let has_two_leaders = || {
-        view.setup.system_kind().has_raft_log()
+        view.setup.system.has_raft_log()
             && frame.nodes.iter().any(|other| is_outdated(frame, other))
     };
     let own_stop = view.stop().filter(|stop| stop.node() == node.node);
     match node.role()? {
         Role::Follower => None,
         // Redis counts nothing, and the servers of ZooKeeper show their own votes.
-        _ if view.setup.system_kind() == SystemKind::Redis => None,
-        _ if view.setup.system_kind() == SystemKind::ZooKeeper => replicas(view, node),
+        _ if view.setup.system == SystemKind::Redis => None,
+        _ if view.setup.system == SystemKind::ZooKeeper => replicas(view, node),
         Role::Leader
             if let Some(Meter::Confirmations(by)) =
                 own_stop.and_then(|stop| stop.meter.as_ref()) =>
@@ -193,6 +193,6 @@ fn is_newly_elected(view: &View, leader: &NodeFrame) -> bool {
     let has_committed = newest.is_some_and(|entry| entry.index() <= leader.commit);
     leader.votes.len() > 1
         && !matches!(captioned, Some(Sentence::Persisted { .. }))
-        && (is_announced || !is_known && !has_committed && view.setup.system_kind().has_raft_log())
+        && (is_announced || !is_known && !has_committed && view.setup.system.has_raft_log())
         && newest.is_none_or(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)))
 }

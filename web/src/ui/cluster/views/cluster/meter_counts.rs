@@ -66,7 +66,7 @@ pub(super) fn votes(frame: &Frame, node: &NodeFrame, role: Role) -> Count {
 /// The nodes that have an entry of the leader, and whether it is committed. `None` if no entry is being counted.
 pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     let meter = meter_of(view, leader.node)?;
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let entry = leader.entry(meter.index)?;
     let known = words::KnownKeys::of(&view.frame);
     let name = match Subject::of_entry(entry) {
@@ -186,7 +186,7 @@ pub(super) fn followers(view: &View, leader: &NodeFrame) -> Count {
     };
     let count = words::views::in_term(
         view.voice,
-        view.setup.system_kind(),
+        view.setup.system,
         tally(&leader.configuration.voters, &in_term),
         leader.term,
     );

@@ -30,7 +30,7 @@ pub(crate) struct Replicas {
 /// applied the entry or its story has ended, and while the run is paused at a stop about it.
 pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let frame = &view.frame;
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let leader = frame
         .node(node)
         .filter(|own| own.role() == Some(Role::Leader) && system != SystemKind::Redis)?;

@@ -42,7 +42,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     } = props;
     let id = *id;
     let (look, voice, system) =
-        use_view(move |view| (appearance(view, id), view.voice, view.setup.system_kind()));
+        use_view(move |view| (appearance(view, id), view.voice, view.setup.system));
     let unknown_role = use_view(move |view| unknown_role(view, id));
     let toggles = use_view(move |view| toggles(view, id));
     let store = use_store();

@@ -36,7 +36,7 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
     let layout = &props.layout;
     let placed = Rc::clone(layout);
     let voters = use_view(move |view| voters(&view.frame, &placed));
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     // No wires are drawn between two sides, so if the open answer is about such a link, the line between the sides is marked instead.
     let blocked = use_answer()
         .map(|answer| answer.wires())

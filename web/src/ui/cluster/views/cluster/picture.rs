@@ -182,7 +182,7 @@ fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
         Content::of(
             frame,
             &all_keys.borrow(),
-            view.setup.system_kind(),
+            view.setup.system,
             layout,
             Interest {
                 typed,

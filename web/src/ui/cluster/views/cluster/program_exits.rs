@@ -26,7 +26,7 @@ pub(super) fn ProgramExits(props: &ProgramExitsProps) -> Html {
     let store = use_store();
     // When each node went down: a program that is started again can end at once.
     let shown = use_view(|view| {
-        if view.setup.system_kind() != SystemKind::Maelstrom {
+        if view.setup.system != SystemKind::Maelstrom {
             return None;
         }
         let now = view.throttled.now;

@@ -44,7 +44,7 @@ pub(super) fn RowLabels(props: &RowLabelsProps) -> Html {
     } else {
         asking.as_ref()
     };
-    let of_catalogs = match use_view(|view| view.setup.system_kind()) {
+    let of_catalogs = match use_view(|view| view.setup.system) {
         _ if content.keys.are_services => texts::views::services(),
         // In Consul, “catalog” means the list of services.
         SystemKind::Consul => texts::views::keys(),

@@ -55,7 +55,7 @@ pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> 
     let store = use_store();
     let found = use_view(|view| view.throttled.knowledge.clone());
     let timer = use_view(|view| passed(view, view.seen_by()?));
-    let system = use_view(|view| view.setup.system_kind());
+    let system = use_view(|view| view.setup.system);
     let columns = use_memo(
         (found.clone(), props.size, props.kind),
         |(known, size, kind)| {

@@ -36,7 +36,7 @@ pub(super) enum Status {
 impl Status {
     pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
         let takes_part =
-            node.state != NodeState::Removed && view.setup.system_kind() != SystemKind::Maelstrom;
+            node.state != NodeState::Removed && view.setup.system != SystemKind::Maelstrom;
         takes_part
             .then(|| Self::in_election(view, node))
             .flatten()
@@ -58,10 +58,10 @@ impl Status {
         });
         let is_running = matches!(node.state, NodeState::Up(_));
         let is_candidate = node.state == NodeState::Up(Role::Candidate);
-        if view.setup.system_kind() == SystemKind::ZooKeeper && is_candidate {
+        if view.setup.system == SystemKind::ZooKeeper && is_candidate {
             return node.vote.map(|choice| Self::of_vote(node.node, choice));
         }
-        if !view.setup.system_kind().has_raft_log() {
+        if !view.setup.system.has_raft_log() {
             return waits;
         }
         // A crashed node does not notice that the others have gone on to another election.
@@ -203,7 +203,7 @@ pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
         });
     // Only in Raft does it matter which node times out first.
     !is_asked
-        && view.setup.system_kind().has_raft_log()
+        && view.setup.system.has_raft_log()
         && own.is_some()
         && own
             == view

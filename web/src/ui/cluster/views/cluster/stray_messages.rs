@@ -25,7 +25,7 @@ pub(super) struct StrayMessagesProps {
 pub(super) fn StrayMessages(props: &StrayMessagesProps) -> Html {
     let store = use_store();
     let shown = use_view(|view| {
-        let has_programs = view.setup.system_kind() == SystemKind::Maelstrom;
+        let has_programs = view.setup.system == SystemKind::Maelstrom;
         has_programs.then_some(view.frame.events)
     });
     let strays = use_memo(shown, |shown| match shown {

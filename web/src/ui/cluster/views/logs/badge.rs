@@ -40,7 +40,7 @@ pub(super) fn Badge(props: &BadgeProps) -> Html {
             .frame
             .node(id)
             .map(|node| NodeAppearance::of(&view.frame, node));
-        (look, view.voice, view.setup.system_kind())
+        (look, view.voice, view.setup.system)
     });
     let is_named = use_view(move |view| is_named(view, id));
     let Some(look) = look else {

@@ -183,10 +183,10 @@ impl Layout {
                 .collect(),
             columns,
             frame: frame.clone(),
-            system: view.setup.system_kind(),
+            system: view.setup.system,
             voice: view.voice,
             names_changes: names_changes(view),
-            about_broken_rules: about(&broken_rules, view.setup.system_kind()),
+            about_broken_rules: about(&broken_rules, view.setup.system),
             broken_rules,
             named_message: step.as_deref().and_then(|own| named_message(view, own)),
             step,
@@ -308,7 +308,7 @@ fn fitting_fields(
     room: f64,
 ) -> [Vec<Field>; 2] {
     let frame = Fingerprint::frame(view);
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     let is_presented = kind == DisplayKind::Projected || view.page == PageView::Presenting;
     let has_roles = kind == DisplayKind::Projected && !heights.is_narrow();
     let roles = has_roles.then(|| Field::roles(frame, view.voice, system));

@@ -139,7 +139,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             others.any(|other| {
                 other.packet.from == loss.packet.from
                     && other.sent > loss.sent
-                    && !view.setup.system_kind().is_heartbeat(&other.packet)
+                    && !view.setup.system.is_heartbeat(&other.packet)
             })
         };
         // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
@@ -196,7 +196,7 @@ struct ShapeProps {
 fn Shape(props: &ShapeProps) -> Html {
     let ShapeProps { button, scale } = props;
     let (system, voice, is_paused) =
-        use_view(|view| (view.setup.system_kind(), view.voice, !view.playing));
+        use_view(|view| (view.setup.system, view.voice, !view.playing));
     let shape = match button.lost {
         Some(_) => cross(*scale),
         None => message_shape(&as_shown(system, &button.packet), *scale),

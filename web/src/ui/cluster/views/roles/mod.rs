@@ -37,7 +37,7 @@ fn stations(view: &View) -> Vec<DiagramRole> {
         nodes.iter().any(|node| DiagramRole::of(node) == wanted)
             || lit.is_some_and(|it| it.from == wanted || it.to == wanted)
     };
-    let has_pre_vote = view.setup.system_kind() == SystemKind::Etcd
+    let has_pre_vote = view.setup.system == SystemKind::Etcd
         && nodes.iter().any(|node| {
             node.next_options
                 .as_deref()
@@ -68,7 +68,7 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
             .map(|node| (node.node, DiagramRole::of(node)))
             .collect()
     });
-    let checks_quorum = use_view(|view| match view.setup.system_kind() {
+    let checks_quorum = use_view(|view| match view.setup.system {
         SystemKind::Raft => false,
         SystemKind::Etcd => view.setup.options.check_quorum,
         _ => true,

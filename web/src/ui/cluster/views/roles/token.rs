@@ -90,7 +90,7 @@ pub(super) fn Token(props: &TokenProps) -> Html {
     let Some(look) = found else {
         return html! { <g /> };
     };
-    let system = store.view().setup.system_kind();
+    let system = store.view().setup.system;
     let long = words::views::term(Voice::Technical, system, look.term);
     let term = if text_em(&long) * small <= 1.15 * cell.width {
         long

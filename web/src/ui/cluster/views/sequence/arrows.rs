@@ -28,7 +28,7 @@ pub(super) fn element_id(event: u64) -> String {
 fn sentence(store: &Store, voice: Voice, event: u64) -> Option<String> {
     store.query(|session| {
         let row = session.events().row(EventId(event))?;
-        Some(row.phrase(voice, session.setup().system_kind()).text())
+        Some(row.phrase(voice, session.setup().system).text())
     })
 }
 

@@ -161,7 +161,7 @@ fn Badge(props: &BadgeProps) -> Html {
     let layout = &props.layout;
     let look = use_view(move |view| {
         let known = view.frame.node(node)?;
-        let has_role = view.setup.system_kind() != SystemKind::Maelstrom || known.reports_role();
+        let has_role = view.setup.system != SystemKind::Maelstrom || known.reports_role();
         let state = display_state(&view.frame, known);
         Some((
             state,
@@ -170,7 +170,7 @@ fn Badge(props: &BadgeProps) -> Html {
             has_role,
         ))
     });
-    let (voice, system, _) = use_view(|view| (view.voice, view.setup.system_kind(), view.language));
+    let (voice, system, _) = use_view(|view| (view.voice, view.setup.system, view.language));
     let store = use_store();
     let (Some((state, (term, commit, applied), outdated, has_role)), Some(y)) =
         (look, layout.y(Party::Node(node)))

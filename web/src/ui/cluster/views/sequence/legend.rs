@@ -65,7 +65,7 @@ impl Sample {
 
 #[component]
 pub(super) fn Legend(LayerProps { drawing, layout }: &LayerProps) -> Html {
-    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     let font = layout.font(LETTERS);
     // The key of the values stands below the badges.
     let start = if layout.has_values {

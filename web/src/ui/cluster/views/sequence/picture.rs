@@ -218,7 +218,7 @@ fn excerpt(
         key_lengths: key_lengths(&view.frame),
         known_keys: KnownKeys::of(&view.frame),
         voice: view.voice,
-        system: view.setup.system_kind(),
+        system: view.setup.system,
     }
 }
 

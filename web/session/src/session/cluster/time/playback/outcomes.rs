@@ -175,7 +175,7 @@ impl Playback {
         }
         self.copy = None;
         let mut limit = source.branches.run().now() + MAX_WAIT_US;
-        if source.branches.run().setup().system_kind().is_alternative() {
+        if source.branches.run().setup().system.is_alternative() {
             limit += LONGEST_EPISODE_US;
         }
         let branch = source.branches.active();

@@ -173,7 +173,7 @@ impl Playback {
         directions: &Directions,
         speed: Speed,
     ) -> Option<Vec<Stage>> {
-        let has_phases = branches.run().setup().system_kind() != SystemKind::Maelstrom;
+        let has_phases = branches.run().setup().system != SystemKind::Maelstrom;
         let is_free = directions.script.is_none() && !self.is_filmed;
         if !has_phases || !is_free || !self.waits_for_captions(branches, directions, speed) {
             return None;
@@ -284,7 +284,7 @@ impl Playback {
             .phase
             .take_if(|last| !repeats(outcome, last.phase.stage));
         if self.told.phase.is_none() {
-            let system = run.setup().system_kind();
+            let system = run.setup().system;
             let names_keys = writes_need_keys(self.frame());
             let caption = words::outcome::caption(directions.voice, system, outcome, names_keys);
             self.told.begin_reading(reading_ms(&caption, speed));

@@ -158,7 +158,7 @@ fn use_messages(
             loss.reason == LossReason::Cut && layout.cut_between(from.index(), to.index()).is_some()
         });
         let is_quiet = |message: &MovingMessage| {
-            let is_plain = view.setup.system_kind().is_heartbeat(&message.packet)
+            let is_plain = view.setup.system.is_heartbeat(&message.packet)
                 && !message.is_notable()
                 && message.lost.is_none();
             is_plain || message.is_aside && !message.is_tampered_with() && !message.is_waiting

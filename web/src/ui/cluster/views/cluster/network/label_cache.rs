@@ -40,7 +40,7 @@ pub(super) fn use_labels(messages: Vec<MovingMessage>, hides_logs: bool) -> Vec<
 
 fn label(store: &Store, message: &MovingMessage) -> Label {
     let view = store.view();
-    let system = view.setup.system_kind();
+    let system = view.setup.system;
     if system == SystemKind::Maelstrom
         && let Some(own_type) = store.query(|session| session.programs().message_type(message.sent))
     {

@@ -4,20 +4,18 @@ use std::fmt;
 
 use glassraft_base::{Wording, wording};
 
-/// Declares the rules, and the changes of each with their names, labels and descriptions. The number of a change
-/// is part of the API, so a new one goes at the end, after the semicolon, where it names its rule.
+/// Declares the rules, and the changes of each with their names, labels and descriptions. A link applies its
+/// changes in this order, so a new one goes at the end, after the semicolon, where it names its rule.
 macro_rules! changes {
     ($($(#[$about:meta])+ $rule:ident $rule_name:literal {
         $($change:ident $name:literal: $label:expr, $description:expr;)+
     })+; $($late:ident $late_name:literal in $late_rule:ident: $late_label:expr, $late_description:expr;)+) => {
         /// A rule of Figure 2 of the paper, or of its sections 6 to 8.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
         pub enum PaperRule { $($(#[$about])+ $rule),+ }
 
         /// A way to get a rule of the paper's Raft wrong. Some of them do no harm.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
         pub enum RuleChange {
             $($(#[doc = concat!("`", $name, "`")] $change),+),+,
             $(#[doc = concat!("`", $late_name, "`")] $late),+
@@ -419,7 +417,6 @@ impl PaperRule {
 
 impl RuleChange {
     /// The changes with which a list begins. Each teaches another rule, and has a short run.
-    #[doc(hidden)]
     pub const INSTRUCTIVE: [Self; 10] = [
         Self::ForgetVote,
         Self::ClearVoteOnHeartbeat,

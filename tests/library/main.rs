@@ -11,26 +11,10 @@ use glassraft_sample::{is_full, report};
 use serde_json::Value;
 use tempfile::TempDir;
 
-const PAGE: &str = include_str!("../../../../docs/library.md");
+const PAGE: &str = include_str!("../../docs/library.md");
 
 /// Where the page expects the clone.
 const CLONE: &str = "../glassraft";
-
-/// The deprecated items that `old_program.rs` uses, by the ends of their paths.
-const DEPRECATED: [&str; 12] = [
-    "BrokenRule::protects",
-    "BrokenRule::source",
-    "Promise::statement",
-    "ObjectWrite::purpose",
-    "BEHAVIOUR",
-    "link::behaviour",
-    "Reader::behaviour",
-    "link::may_differ",
-    "etcd::parse_duration_us",
-    "ClusterReport::to_text",
-    "ClusterReport::from_text",
-    "ProgramInput",
-];
 
 /// A package with the manifest of the page.
 struct Package(TempDir);
@@ -53,11 +37,11 @@ impl Package {
         Self(folder)
     }
 
-    /// Makes a program the package's `main.rs`, and runs it successfully.
-    fn run(&self, program: &str, arguments: &[&str]) -> Printed {
+    /// Makes a program the package's `main.rs`, runs it successfully, and returns its output.
+    fn run(&self, program: &str, arguments: &[&str]) -> String {
         fs::write(self.0.path().join("src/main.rs"), program).unwrap();
         if is_full() {
-            return printed(self.cargo("run").arg("--").args(arguments));
+            return printed(self.cargo("run").arg("--").args(arguments)).output;
         }
         let core = compiled_core();
         let file = self.0.path().join("program");
@@ -68,9 +52,8 @@ impl Package {
             .arg(self.0.path().join("src/main.rs"));
         rustc.arg(format!("--extern=glassraft_core={}", core.display()));
         rustc.arg("-L").arg(core.parent().unwrap());
-        let Printed { warnings, .. } = printed(rustc.arg("-o").arg(&file));
-        let Printed { output, .. } = printed(Command::new(file).args(arguments));
-        Printed { output, warnings }
+        printed(rustc.arg("-o").arg(&file));
+        printed(Command::new(file).args(arguments)).output
     }
 
     fn cargo(&self, subcommand: &str) -> Command {
@@ -105,7 +88,7 @@ fn compiled_core() -> PathBuf {
         "test",
         "--locked",
         "--no-run",
-        "--test=golden",
+        "--example=failover",
         "--message-format=json",
     ]);
     let Printed { output, .. } = printed(build.current_dir(root()));
@@ -136,11 +119,10 @@ fn programs_outside_the_workspace_build_and_run() {
     let package = Package::new();
     the_first_program_prints_what_the_page_says(&package);
     one_example_inspects_the_link_of_the_other(&package);
-    an_old_program_works_and_is_warned(&package);
 }
 
 fn the_first_program_prints_what_the_page_says(package: &Package) {
-    let Printed { output, .. } = package.run(code_block("rust"), &[]);
+    let output = package.run(code_block("rust"), &[]);
     assert_eq!(output, code_block("text"));
     let Printed {
         output: tree,
@@ -155,9 +137,7 @@ fn the_first_program_prints_what_the_page_says(package: &Package) {
 }
 
 fn one_example_inspects_the_link_of_the_other(package: &Package) {
-    let measured = package
-        .run(include_str!("../../../../examples/failover.rs"), &[])
-        .output;
+    let measured = package.run(include_str!("../../examples/failover.rs"), &[]);
     let [fastest, median, slowest, link] = measured.lines().collect::<Vec<_>>()[..] else {
         panic!("{measured}");
     };
@@ -167,9 +147,7 @@ fn one_example_inspects_the_link_of_the_other(package: &Package) {
         "{measured}"
     );
 
-    let report = package
-        .run(include_str!("../../../../examples/inspect.rs"), &[link])
-        .output;
+    let report = package.run(include_str!("../../examples/inspect.rs"), &[link]);
     let [first_leader, crash, next_leader, verdicts @ ..] = &report.lines().collect::<Vec<_>>()[..]
     else {
         panic!("{report}");
@@ -187,20 +165,6 @@ fn one_example_inspects_the_link_of_the_other(package: &Package) {
         verdicts.iter().all(|line| line.ends_with(": held")),
         "{report}"
     );
-}
-
-fn an_old_program_works_and_is_warned(package: &Package) {
-    let Printed { warnings, .. } = package.run(include_str!("old_program.rs"), &[]);
-    // The compiler writes some paths as `<impl Promise>::statement`.
-    let plain = warnings.replace(">::", "::");
-    for item in DEPRECATED {
-        let is_about_item =
-            |line: &str| line.contains("use of deprecated") && line.contains(&format!("{item}`:"));
-        assert!(
-            plain.lines().any(is_about_item),
-            "{item} is not deprecated:\n{warnings}"
-        );
-    }
 }
 
 /// The first number in a line.

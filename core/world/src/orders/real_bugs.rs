@@ -1,6 +1,6 @@
 //! Where real implementations have made these mistakes.
 
-use super::list::RuleChange;
+use super::rule_changes::RuleChange;
 
 /// A public account of a mistake, such as an issue or the pull request that corrects it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,6 @@ macro_rules! reports {
     ($($($change:ident)|+: $($project:literal $url:literal),+;)+) => {
         impl RuleChange {
             /// The reports of this mistake that we know of.
-            #[doc(hidden)]
             #[must_use]
             pub fn reports(self) -> &'static [Report] {
                 match self {

@@ -3,7 +3,7 @@
 /// Stands for an empty list or a missing value.
 const NOTHING: &str = "-";
 
-pub(crate) fn list<T: ToString>(items: &[T]) -> String {
+pub(super) fn list<T: ToString>(items: &[T]) -> String {
     if items.is_empty() {
         return NOTHING.to_owned();
     }
@@ -11,17 +11,17 @@ pub(crate) fn list<T: ToString>(items: &[T]) -> String {
     items.join(",")
 }
 
-pub(crate) fn number(word: &str) -> Option<u64> {
+pub(super) fn number(word: &str) -> Option<u64> {
     word.parse().ok()
 }
 
-pub(crate) fn read_list<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+pub(super) fn read_list<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
     let items = word.split(',').filter(|_| word != NOTHING);
     items.map(read).collect()
 }
 
 /// Reads an optional value: `None` if the word cannot be read, and `Some(None)` if it stands for nothing.
-pub(crate) fn read_optional<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Option<T>> {
+pub(super) fn read_optional<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Option<T>> {
     if word == NOTHING {
         return Some(None);
     }

@@ -105,7 +105,7 @@ fn main() -> Result<()> {
     for question in 0..VOTES {
         let name = question.to_string();
         let order: ClassOrder = ClassOrder::Show(Box::new(PhoneScreen {
-            scene: "a scene".to_owned(),
+            lesson: "a lesson".to_owned(),
             texts: PhoneTexts {
                 question: vec![("Who?".to_owned(), String::new())],
                 ..PhoneTexts::default()

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::anyhow;
 use glassraft_base::stdio::nearest;
 use glassraft_lessons::lecture::{Lecture, LectureSource, built_in_lectures};
-use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes, exercises};
+use glassraft_lessons::lesson::{Lesson, LessonSource, built_in_lessons, exercises};
 use glassraft_lessons::task::{Task, TaskSource, built_in_tasks};
 use glassraft_world::SystemKind;
 
@@ -38,7 +38,7 @@ impl Kind {
     /// Each name with its Markdown.
     fn sources(self) -> Vec<(&'static str, &'static str)> {
         match self {
-            Self::Lesson => built_in_scenes().map(|it| (it.name, it.source)).collect(),
+            Self::Lesson => built_in_lessons().map(|it| (it.name, it.source)).collect(),
             Self::Exercise => exercises().map(|it| (it.name, it.source)).collect(),
             Self::Lecture => built_in_lectures().map(|it| (it.name, it.source)).collect(),
             Self::Task => built_in_tasks().map(|it| (it.name, it.source)).collect(),
@@ -53,8 +53,8 @@ impl Kind {
 
     fn title(self, source: &str) -> anyhow::Result<String> {
         Ok(match self {
-            Self::Lesson => Scene::parse(source)?.title().to_owned(),
-            Self::Exercise => Scene::parse_on(source, Some(SystemKind::Maelstrom))?
+            Self::Lesson => Lesson::parse(source)?.title().to_owned(),
+            Self::Exercise => Lesson::parse_on(source, Some(SystemKind::Maelstrom))?
                 .title()
                 .to_owned(),
             Self::Lecture => Lecture::parse(source)?.title().to_owned(),
@@ -179,7 +179,7 @@ pub(crate) fn fragment(typed: &OsStr) -> Option<String> {
     if !is_no_file(typed) {
         return None;
     }
-    let lesson = SceneSource::built_in(name).and_then(|it| it.to_fragment());
+    let lesson = LessonSource::built_in(name).and_then(|it| it.to_fragment());
     lesson
         .or_else(|| LectureSource::built_in(name)?.to_fragment())
         .or_else(|| TaskSource::built_in(name)?.to_fragment())

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::Context as _;
 use glassraft_lessons::lecture::{Content, Lecture, with_lesson_files};
-use glassraft_lessons::scene::Scene;
+use glassraft_lessons::lesson::Lesson;
 
 use crate::input;
 use crate::output::Output;
@@ -28,7 +28,7 @@ pub(crate) fn print_outline(lecture: &Lecture, output: &mut Output) -> anyhow::R
     for part in lecture.parts() {
         let (kind, subject) = match &part.content {
             Content::Slide(slide) => ("slide", slide.title.to_string()),
-            Content::Lesson(lesson) => ("lesson", Scene::parse(lesson.text())?.title().to_owned()),
+            Content::Lesson(lesson) => ("lesson", Lesson::parse(lesson.text())?.title().to_owned()),
             Content::Table(table) => ("table", table.to_string()),
             Content::Change(change) => ("change", change.to_string()),
             Content::Vote(vote) => ("vote", vote.question.to_string()),

@@ -71,7 +71,7 @@ type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>)
 const COMMANDS: [Subcommand; 23] = [
     (exec::command, exec::exec),
     (run::command, run::run),
-    (lesson::command, lesson::scene),
+    (lesson::command, lesson::lesson),
     (task::command, task::task),
     (logs::command, logs::logs),
     (timing::command, timing::timing),

@@ -13,7 +13,7 @@ pub(crate) fn report(observer: &RunObserver) -> Status {
     let mut status = Status::Success;
     let promised = observer
         .verdicts()
-        .filter(|(promise, _)| promise.is_promised_by(observer.system_kind()));
+        .filter(|(promise, _)| promise.is_promised_by(observer.system()));
     for (promise, verdict) in promised {
         let Verdict::Violated { at, evidence, .. } = verdict else {
             continue;

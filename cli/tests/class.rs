@@ -85,7 +85,7 @@ fn host(address: &str) -> &str {
 
 fn question(result: &Value) -> Value {
     json!({ "show": {
-        "scene": "an election",
+        "lesson": "an election",
         "texts": { "question": [["Who?", ""]] },
         "picture": "<svg/>",
         "question": { "name": "1", "answers": 3 },
@@ -146,7 +146,7 @@ fn phones_vote_and_learn_the_answer_when_it_is_shown() {
     assert_eq!(
         class.get("run"),
         403,
-        "the page has the answers to all scenes"
+        "the page has the answers to all lessons"
     );
     class.projector.send(&json!("close-vote"));
     class.projector.send(&question(&json!({"right": [1]})));
@@ -283,7 +283,7 @@ fn the_messages_have_their_known_form() {
     let result = json!({"right": [0], "reason": [["It is first.", "strong"]], "run": "nodes=3"});
     let mut projector = Socket::open(&process.screen, "class");
     projector.send(&json!({"show": {
-        "scene": "an election", "texts": texts, "picture": "", "question": {"name": "1", "answers": 1},
+        "lesson": "an election", "texts": texts, "picture": "", "question": {"name": "1", "answers": 1},
         "result": result, "translations": [],
     }}));
     let (view, _) = phone.until("the screen", |view| view["screen"].is_object());

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use glassraft_experiments::Kind;
+use glassraft_lessons::lesson::{Lesson, LessonSource, built_in_lessons};
 use glassraft_lessons::questions::WhatIf;
-use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
 use glassraft_lessons::task::built_in_tasks;
 use glassraft_world::orders::RuleChange;
 use serde_json::Value;
@@ -73,13 +73,13 @@ fn missing_words_and_an_unknown_language_are_errors() {
 /// The fragments of all that the core offers on a healthy cluster.
 fn fragments() -> BTreeSet<String> {
     let mut all = BTreeSet::new();
-    for lesson in built_in_scenes() {
-        let source = SceneSource::BuiltIn(lesson);
-        let scene = Scene::parse(lesson.source).unwrap();
+    for lesson in built_in_lessons() {
+        let source = LessonSource::BuiltIn(lesson);
+        let parsed = Lesson::parse(lesson.source).unwrap();
         let whole = source.to_fragment().unwrap();
         if !source.is_for_several() {
-            let pauses = scene.step_count() + scene.steps_with_question().count();
-            all.extend((0..pauses).map(|pause| SceneSource::with_pause(&whole, pause)));
+            let pauses = parsed.step_count() + parsed.steps_with_question().count();
+            all.extend((0..pauses).map(|pause| LessonSource::with_pause(&whole, pause)));
         }
         all.insert(whole);
     }

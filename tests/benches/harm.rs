@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_lessons::harm::{Harm, Script};
+use glassraft_lessons::harm::{ChangeVerdict, Script};
 use glassraft_logs::Table;
 use glassraft_raft::RuleChanges;
 use glassraft_run::Frame;
@@ -56,7 +56,7 @@ fn main() -> ExitCode {
         }
         let began = Instant::now();
         let found = search(change, &tables, steps.unwrap_or(STEPS));
-        let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
+        let is_unsafe = matches!(ChangeVerdict::of(change), ChangeVerdict::Safety(_));
         let soaks = if is_unsafe { 0 } else { SOAKS };
         let unsafe_seed = (0..soaks).find(|seed| {
             let options = SoakOptions::of_system(SystemKind::Raft, SOAK_EVENTS);
@@ -65,7 +65,7 @@ fn main() -> ExitCode {
                 .is_some()
         });
         let (nodes, length) = Script::of(change).as_ref().map(size).unwrap_or_default();
-        let harm = Harm::of(change);
+        let harm = ChangeVerdict::of(change);
         let seconds = began.elapsed().as_secs_f64();
         println!("| {change} | {harm} | {nodes} | {length} | {seconds:.1} s |");
         if let Some((worse, script)) = found {
@@ -86,8 +86,12 @@ fn size(script: &Script) -> (usize, usize) {
 }
 
 /// A script that is smaller than the known one, or does more harm.
-fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Harm, Script)> {
-    let verdict = Harm::of(change);
+fn search(
+    change: RuleChange,
+    tables: &[Vec<Table>],
+    steps: usize,
+) -> Option<(ChangeVerdict, Script)> {
+    let verdict = ChangeVerdict::of(change);
     let known = Script::of(change).as_ref().map(size);
     // The most steps with which a run on so many nodes would be news.
     let room = |nodes: usize, is_same_harm: bool| match known.filter(|_| is_same_harm) {
@@ -95,7 +99,7 @@ fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Ha
         Some((most, _)) => usize::from(nodes < most) * MAX_WALK,
         None => usize::from(nodes <= MAX_NODES) * MAX_WALK,
     };
-    let is_unsafe = matches!(verdict, Harm::Safety(_));
+    let is_unsafe = matches!(verdict, ChangeVerdict::Safety(_));
     let sizes: Vec<usize> = (1..tables.len())
         .filter(|nodes| room(*nodes, is_unsafe) > 0)
         .collect();
@@ -104,7 +108,7 @@ fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Ha
     let (harm, first) = sizes.iter().find_map(|&nodes| {
         let mut dice = Dice::new(nodes as u64);
         let length = room(nodes, is_unsafe);
-        let writes_within = room(nodes, verdict == Harm::Progress).min(MAX_WALK / 2);
+        let writes_within = room(nodes, verdict == ChangeVerdict::Progress).min(MAX_WALK / 2);
         (0..steps * nodes * nodes / weights / length).find_map(|number| {
             let start = pick(&mut dice, &tables[nodes]);
             let (walk, harm) = walk(change, start, length, &mut dice);
@@ -115,7 +119,8 @@ fn search(change: RuleChange, tables: &[Vec<Table>], steps: usize) -> Option<(Ha
             let before = is_due.then(|| number / WALKS_PER_WRITE % writes_within)?;
             let lines = walk.steps().iter().take(before).cloned();
             let stuck = Script::new(start.clone(), lines.chain([Script::WRITE.into()]).collect());
-            shows(&stuck, change, Harm::Progress).then_some((Harm::Progress, stuck))
+            shows(&stuck, change, ChangeVerdict::Progress)
+                .then_some((ChangeVerdict::Progress, stuck))
         })
     })?;
     let shrunk = std::iter::successors(Some(first), |script| smaller(script, change, harm));
@@ -128,7 +133,7 @@ fn walk(
     start: &Table,
     length: usize,
     dice: &mut Dice,
-) -> (Script, Option<Harm>) {
+) -> (Script, Option<ChangeVerdict>) {
     let empty = Script::new(start.clone(), Vec::new());
     let played = empty.play(RuleChanges::from_iter([change]), Script::SEED);
     let mut run = played.expect("the start is fair");
@@ -140,7 +145,7 @@ fn walk(
     }
     (
         Script::new(start.clone(), steps),
-        violated(&run).map(Harm::Safety),
+        violated(&run).map(ChangeVerdict::Safety),
     )
 }
 

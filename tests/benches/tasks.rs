@@ -57,7 +57,7 @@ fn play(task: &Task, seed: u64) -> (Run, bool) {
     let mut console = Console::new();
     let mut dice = Dice::new(seed);
     // The other systems need ten times as long to notice a fault.
-    let longest_pause_us: Micros = match task.system_kind() {
+    let longest_pause_us: Micros = match task.system() {
         SystemKind::Etcd => 3_000_000,
         _ => 30_000_000,
     };

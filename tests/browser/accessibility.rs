@@ -4,8 +4,8 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_sample::{is_full, report};
 use serde_json::json;
 
+use crate::lessons::{skip_to, wait_for_pause};
 use crate::page::{Page, WINDOW, with_page};
-use crate::scenes::{skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 use crate::viewports::{LOW, PHONE, resize};
 
@@ -79,8 +79,8 @@ fn axe_finds_nothing_in_any_tab() -> Result<()> {
 }
 
 #[test]
-fn axe_finds_nothing_in_a_scene() -> Result<()> {
-    with_page("axe-scene", "#scene=the-leader-dies&pause=5", |page| {
+fn axe_finds_nothing_in_a_lesson() -> Result<()> {
+    with_page("axe-lesson", "#scene=the-leader-dies&pause=5", |page| {
         wait_for_pause(page, 5)?;
         check_everywhere(page, 0).context("at a question")?;
         page.click("answer-1")?;

@@ -50,11 +50,11 @@ fn download(page: &Page, button: &str) -> Result<String> {
 /// Does half of the first task and answers the question. Returns the link to hand in, and the file with the progress.
 fn begin(page: &Page) -> Result<(String, String)> {
     page.go_to("teach")?;
-    choose_file(page, "scene-file", ASSIGNMENT)?;
+    choose_file(page, "lesson-file", ASSIGNMENT)?;
     type_into(page, "student-name", "student 1")?;
     page.check_accessibility()?;
     page.go_to("teach")?;
-    choose_file(page, "scene-file", ASSIGNMENT)?;
+    choose_file(page, "lesson-file", ASSIGNMENT)?;
     page.wait_for(
         "the unconfirmed name",
         "document.querySelector('[data-testid=student-name]')?.value === 'student 1'",

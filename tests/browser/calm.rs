@@ -4,9 +4,9 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_webdriver::VIEWS;
 
 use crate::keyboard::{press, retype};
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
 use crate::pause;
-use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize};
 
 /// Whether an element is drawn. What only a screen reader gets is clipped away.
@@ -153,10 +153,10 @@ const INVENTORY: [(&str, &str); 25] = [
     ),
     (
         "to-learn",
-        "continue scene-an-election save-progress load-progress",
+        "continue lesson-an-election save-progress load-progress",
     ),
     ("to-learn topic-elections", "task-a-new-leader"),
-    ("to-learn topic-systems", "scene-ok-then-a-crash"),
+    ("to-learn topic-systems", "lesson-ok-then-a-crash"),
     ("to-exam", "open-practice"),
     ("to-exam all-changes", "change-forget-vote"),
     (
@@ -165,12 +165,12 @@ const INVENTORY: [(&str, &str); 25] = [
     ),
     (
         "to-teach",
-        "lecture-raft-in-15-minutes open-scene check-homework",
+        "lecture-raft-in-15-minutes open-lesson check-homework",
     ),
     ("start-here", "answer-1"),
     (
         "start-here app-menu",
-        "leave-scene share present lesson-tools",
+        "leave-lesson share present lesson-tools",
     ),
     ("run-menu system-raft", "try-hand"),
 ];

@@ -33,7 +33,7 @@ fn a_change_shows_its_harm_and_opens_a_lesson_a_vote_and_a_task() -> Result<()> 
         page.click("change-vote-for-any-log")?;
         page.click("play-change")?;
         page.wait_for_text("modified", "modified Raft")?;
-        page.click("leave-scene")?;
+        page.click("leave-lesson")?;
 
         resize(page, PHONE)?;
         page.wait_for_text("verdict", "can violate")?;

@@ -1,8 +1,8 @@
 //! A class votes: the page on the projector, and phones in browsers of their own.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_lessons::scene::{
-    Scene, ScenePlayer, SceneSource, Text, Translation, built_in_scenes,
+use glassraft_lessons::lesson::{
+    Lesson, LessonPlayer, LessonSource, Text, Translation, built_in_lessons,
 };
 use glassraft_tests::class_process::ClassProcess;
 use glassraft_webdriver::{Driver, Programs, Session, View, capabilities};
@@ -14,7 +14,7 @@ use crate::page::{LIMIT, Page, screenshots, with_real_time_at};
 use crate::rules::MISMATCH;
 use crate::viewports::PHONE;
 
-const SCENE: &str = "minority-cannot-write";
+const LESSON: &str = "minority-cannot-write";
 
 /// A phone of the class.
 pub(crate) struct Phone(Session);
@@ -81,7 +81,7 @@ fn press(page: &Page, key: &str) -> Result<()> {
     page.session().run(&press, &[]).map(drop)
 }
 
-/// Presses Next until the scene waits at its next pause. Returns its number.
+/// Presses Next until the lesson waits at its next pause. Returns its number.
 fn next_pause(page: &Page) -> Result<u64> {
     let pause = "Number(new URLSearchParams(location.hash.slice(1)).get('pause'))";
     let before = page.session().eval(pause)?;
@@ -108,22 +108,22 @@ fn wait_for_count(page: &Page, answered: usize, phones: usize) -> Result<()> {
     page.wait_for(&what, &count).map(drop)
 }
 
-pub(crate) fn start(scene: &str) -> Result<ClassProcess> {
+pub(crate) fn start(lesson: &str) -> Result<ClassProcess> {
     let program = program()?;
-    ClassProcess::start(&program, &[scene]).with_context(|| program.display().to_string())
+    ClassProcess::start(&program, &[lesson]).with_context(|| program.display().to_string())
 }
 
-/// The number of pauses of a scene.
+/// The number of pauses of a lesson.
 fn pauses(name: &str) -> Result<u64> {
-    let source = SceneSource::built_in(name).context("the scene")?;
-    let mut player = ScenePlayer::new(Scene::parse(source.text())?)?;
+    let source = LessonSource::built_in(name).context("the lesson")?;
+    let mut player = LessonPlayer::new(Lesson::parse(source.text())?)?;
     while !player.advance(|| false)? {}
     Ok(player.into_played().1.pauses().len() as u64)
 }
 
 #[test]
-fn a_class_votes_through_a_whole_scene() -> Result<()> {
-    let class = start(SCENE)?;
+fn a_class_votes_through_a_whole_lesson() -> Result<()> {
+    let class = start(LESSON)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_real_time_at(&class.screen, "class", |page| {
         let here = |count| {
@@ -186,7 +186,7 @@ fn a_class_votes_through_a_whole_scene() -> Result<()> {
             "document.getElementById('run')?.contentDocument?.querySelector('[data-ready]') \
              !== undefined",
         )?;
-        let last = pauses(SCENE)?;
+        let last = pauses(LESSON)?;
         loop {
             if page.session().eval(IS_ASKED)? == true {
                 awake.wait_for("the vote", "document.getElementById('run') === null")?;
@@ -312,7 +312,7 @@ fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Resul
 /// No cluster can start from this table, so the phones get the table itself.
 #[test]
 fn a_class_votes_on_an_impossible_table() -> Result<()> {
-    let class = start(SCENE)?;
+    let class = start(LESSON)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_real_time_at(&class.screen, "class-table", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
@@ -339,8 +339,8 @@ fn a_class_votes_on_an_impossible_table() -> Result<()> {
 fn all_votes() -> Result<Vec<Value>> {
     let pieces = |text: &Text| json!([[text.to_string(), ""]]);
     let mut screens = Vec::new();
-    for lesson in built_in_scenes().filter(|each| !SceneSource::BuiltIn(each).is_for_several()) {
-        let mut player = ScenePlayer::new(Scene::parse(lesson.source)?)?;
+    for lesson in built_in_lessons().filter(|each| !LessonSource::BuiltIn(each).is_for_several()) {
+        let mut player = LessonPlayer::new(Lesson::parse(lesson.source)?)?;
         while !player.advance(|| false)? {}
         let mut played = player.into_played().1;
         for language in &*crate::languages::LANGUAGES {
@@ -368,7 +368,7 @@ fn all_votes() -> Result<Vec<Value>> {
 #[test]
 fn sweep_a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole_question()
 -> Result<()> {
-    let class = start(SCENE)?;
+    let class = start(LESSON)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_real_time_at(&format!("{}&pause=6", class.screen), "class-low", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
@@ -414,7 +414,7 @@ fn sweep_a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole
 
 #[test]
 fn a_phone_that_scans_again_has_one_vote_and_learns_that_the_class_has_ended() -> Result<()> {
-    let class = start(SCENE)?;
+    let class = start(LESSON)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     with_real_time_at(&class.screen, "class-again", |page| {
         let phone = Phone::open(&driver, &class.phones)?;

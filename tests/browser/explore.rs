@@ -22,7 +22,7 @@ fn a_violation_of_combined_changes_is_found_and_played() -> Result<()> {
 
         page.click("play-finding")?;
         page.wait_for_text("modified", "modified Raft")?;
-        page.click("leave-scene")?;
+        page.click("leave-lesson")?;
         page.wait_for_text("storyboard", "has forgotten its vote")?;
 
         page.click("explore-changes")?;

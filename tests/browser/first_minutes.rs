@@ -1,13 +1,13 @@
 //! A beginner's first ten minutes: the panel, the end of a story, and the first chapter.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_lessons::scene::built_in_scenes;
+use glassraft_lessons::lesson::built_in_lessons;
 use glassraft_webdriver::VIEWS;
 
 use crate::keyboard::{press, wait_for_focus};
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
 use crate::pause;
-use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize, room};
 
 /// The number of lessons in the first chapter.
@@ -146,7 +146,7 @@ fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<(
         page.wait_for_text("invitation", "Click n1 to crash it.")?;
         page.click("node-1")?;
         wait_for_pause(page, 2)?;
-        page.wait_for_attribute("scene", "data-left", "false")?;
+        page.wait_for_attribute("lesson", "data-left", "false")?;
         page.wait_for_text("sentence", "nobody can read it")?;
         let shown = page
             .session()
@@ -167,7 +167,7 @@ fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<(
 fn on_a_phone_all_answers_are_in_sight() -> Result<()> {
     let is_in_view =
         "document.querySelector('[data-testid=answer-3]').getBoundingClientRect().bottom
-        <= document.querySelector('.scene-body').getBoundingClientRect().bottom + 1";
+        <= document.querySelector('.lesson-body').getBoundingClientRect().bottom + 1";
     with_page("first-answers", "", |page| {
         for (name, pause) in [("one-value-then-five-copies", 1), ("parts-of-a-cluster", 6)] {
             page.open(&format!("#scene={name}&pause={pause}"))?;
@@ -241,17 +241,17 @@ fn the_first_chapter_ends_with_what_was_learned_only_after_all_its_lessons() -> 
     with_page("chapter-end", "#scene=the-leader-dies&pause=6", |page| {
         wait_for_pause(page, 6)?;
         ensure!(
-            page.text("scene-next")?
+            page.text("lesson-next")?
                 .is_some_and(|label| !label.contains("Finish the chapter"))
         );
-        for scene in built_in_scenes().take(FIRST_CHAPTER) {
-            page.open(&format!("#scene={}&pause=99", scene.name))?;
+        for lesson in built_in_lessons().take(FIRST_CHAPTER) {
+            page.open(&format!("#scene={}&pause=99", lesson.name))?;
             page.attribute("remember", "class")?;
         }
-        page.wait_for_text("scene-next", "Finish the chapter")?;
-        page.click("scene-next")?;
+        page.wait_for_text("lesson-next", "Finish the chapter")?;
+        page.click("lesson-next")?;
         page.wait_for_text("chapter-end", "a majority elects a new one")?;
-        page.wait_for_text("scene-next", "Next lesson")?;
+        page.wait_for_text("lesson-next", "Next lesson")?;
         page.check_accessibility()?;
         page.click("try-yourself")?;
         page.wait_for_attribute("to-cluster", "aria-current", "page")
@@ -271,12 +271,12 @@ fn a_click_on_the_node_of_each_kind_of_invitation_does_what_it_says() -> Result<
             wait_for_pause(page, pause)?;
             if page.count("answer-1")? > 0 {
                 page.click("answer-1")?;
-                wait_for_focus(page, "scene-next")?;
+                wait_for_focus(page, "lesson-next")?;
             }
             let node = page.attribute("invitation", "data-node")?;
             page.click(&format!("node-{node}"))?;
             wait_for_pause(page, pause + 1).context(lesson)?;
-            wait_for_focus(page, "scene-next").context(lesson)?;
+            wait_for_focus(page, "lesson-next").context(lesson)?;
         }
         Ok(())
     })
@@ -290,7 +290,7 @@ fn a_lesson_keeps_a_wrong_answer_and_an_experiment_over_a_reload() -> Result<()>
         |page| {
             wait_for_pause(page, 1)?;
             page.click("answer-1")?;
-            page.click("scene-next")?;
+            page.click("lesson-next")?;
             page.wait_for(
                 "the next pause's address",
                 "location.hash.includes('pause=2')",
@@ -302,9 +302,9 @@ fn a_lesson_keeps_a_wrong_answer_and_an_experiment_over_a_reload() -> Result<()>
             page.click("node-1")?;
             page.wait_for_attribute("node-1", "data-role", "leader")?;
             page.reload()?;
-            page.wait_for_attribute("scene", "data-left", "true")?;
+            page.wait_for_attribute("lesson", "data-left", "true")?;
             page.wait_for_attribute("node-1", "data-role", "leader")?;
-            page.click("scene-next")?;
+            page.click("lesson-next")?;
             wait_for_pause(page, 2)
         },
     )
@@ -316,23 +316,23 @@ fn on_a_phone_the_picture_keeps_two_fifths_of_the_height_throughout_the_first_ch
     let has_room = "(() => {
         const box = name => document.querySelector(`[data-testid=${name}]`).getBoundingClientRect();
         const roles = [...document.querySelectorAll('svg:not(.without-roles) .card-head')];
-        return box('picture').height >= 0.4 * innerHeight && box('scene-back').bottom <= innerHeight
+        return box('picture').height >= 0.4 * innerHeight && box('lesson-back').bottom <= innerHeight
             && roles.every(node => node.querySelector('.detail:not(.of-term)'));
     })()";
     with_page("phone-chapter", "", |page| {
         resize(page, PHONE)?;
-        for lesson in built_in_scenes().take(FIRST_CHAPTER) {
+        for lesson in built_in_lessons().take(FIRST_CHAPTER) {
             page.open(&format!("#scene={}&pause=1", lesson.name))?;
             wait_for_pause(page, 1)?;
-            for number in 2..=page.attribute("scene", "data-pauses")?.parse()? {
+            for number in 2..=page.attribute("lesson", "data-pauses")?.parse()? {
                 // A wrong answer needs the most room.
-                if page.count("scene-reveal")? > 0 {
+                if page.count("lesson-reveal")? > 0 {
                     page.session()
                         .eval("document.querySelector('[data-testid=answer-2]').click()")?;
                 }
-                page.click("scene-next")?;
-                page.wait_for_attribute("scene", "data-pause", &number.to_string())?;
-                page.session().eval("document.querySelector('[data-arrived=false] [data-testid=scene-next]')?.click()")?;
+                page.click("lesson-next")?;
+                page.wait_for_attribute("lesson", "data-pause", &number.to_string())?;
+                page.session().eval("document.querySelector('[data-arrived=false] [data-testid=lesson-next]')?.click()")?;
                 wait_for_pause(page, number)?;
                 page.wait_for(
                     &format!("room in {} at pause {number}", lesson.name),

@@ -3,8 +3,8 @@
 use anyhow::{Result, ensure};
 
 use crate::keyboard::{FOCUSED, check_focus_ring, press, press_until, tab_to, wait_for_focus};
+use crate::lessons::{skip_to, wait_for_pause};
 use crate::page::{Page, with_page};
-use crate::scenes::{skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 
 /// The button of the first lesson.
@@ -37,9 +37,9 @@ fn the_first_lesson_is_two_stops_away() -> Result<()> {
         wait_for_focus_in_panel(page)?;
         tab_to(page, "app-menu")?;
         press(page, "Enter")?;
-        press_until(page, "Tab", "leave-scene")?;
+        press_until(page, "Tab", "leave-lesson")?;
         press(page, "Enter")?;
-        page.wait_for_attribute("app", "data-scene", "false")?;
+        page.wait_for_attribute("app", "data-lesson", "false")?;
         wait_for_focus(page, "app-menu")
     })
 }
@@ -51,16 +51,16 @@ fn the_focus_stays_in_the_panel_after_an_answer() -> Result<()> {
         tab_to(page, "answer-1")?;
         press(page, "Enter")?;
         skip_to(page, 3)?;
-        wait_for_focus(page, "scene")?;
+        wait_for_focus(page, "lesson")?;
         // At the first pause, this button is disabled.
-        press_until(page, "Tab", "scene-back")?;
+        press_until(page, "Tab", "lesson-back")?;
         for pause in [2, 1] {
             press(page, "Enter")?;
             wait_for_pause(page, pause)?;
         }
-        wait_for_focus(page, "scene")?;
+        wait_for_focus(page, "lesson")?;
         press(page, "Escape")?;
-        page.wait_for_attribute("app", "data-scene", "false")?;
+        page.wait_for_attribute("app", "data-lesson", "false")?;
         wait_for_focus_in_panel(page)
     })
 }

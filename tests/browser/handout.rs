@@ -11,9 +11,9 @@ use serde_json::json;
 
 use crate::keyboard::press;
 use crate::languages::{languages, wait_for_language};
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
 use crate::rules::{LESSON, MISMATCH};
-use crate::scenes::wait_for_pause;
 use crate::video::{keep, output};
 
 /// Names, with width and height in inches.

@@ -182,18 +182,18 @@ fn a_broken_promise_leads_to_its_event() -> Result<()> {
 
 /// The promise breaks after two clicks. The page, the chart and the link say why.
 #[test]
-fn a_scene_shows_what_a_broken_rule_does() -> Result<()> {
+fn a_lesson_shows_what_a_broken_rule_does() -> Result<()> {
     const ARRIVED: &str =
-        "document.querySelector('[data-testid=\"scene\"]')?.dataset.arrived === 'true'";
+        "document.querySelector('[data-testid=\"lesson\"]')?.dataset.arrived === 'true'";
     with_page("rule", "#nodes=3&seed=8", |page| {
-        page.open_scene("rules", "break-read-locally")?;
+        page.open_lesson("rules", "break-read-locally")?;
         page.wait_for("the first pause", ARRIVED)?;
         ensure!(
             page.text("broken")?.is_none(),
             "a promise is broken too early"
         );
         page.click("answer-1")?;
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
         page.wait_for("a broken promise and the second pause", &format!(
             "{ARRIVED} && document.querySelector('[data-testid=\"broken\"]')?.textContent.includes('Linearizability')"
         ))?;
@@ -212,9 +212,9 @@ fn a_scene_shows_what_a_broken_rule_does() -> Result<()> {
                 "document.querySelectorAll('[data-testid=\"broken\"], [data-testid=\"modified\"]')";
             format!("{ARRIVED} && {marks}.length === {count}")
         };
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
         page.wait_for("a run with the rule", &shown(0))?;
-        page.click("scene-back")?;
+        page.click("lesson-back")?;
         page.wait_for("the run without it", &shown(2)).map(drop)
     })
 }

@@ -8,9 +8,9 @@ use glassraft_webdriver::Session;
 use serde_json::json;
 
 use crate::keyboard::{press, wait_for_focus};
+use crate::lessons::wait_for_pause;
 use crate::one_file;
 use crate::page::{Page, dist, with_kept_page, with_page, with_page_at};
-use crate::scenes::wait_for_pause;
 use crate::share::IS_KEPT;
 
 /// The names of the files of languages that the page has loaded.
@@ -120,7 +120,7 @@ fn a_language_in_the_address_stays_there_and_out_of_links() -> Result<()> {
 }
 
 #[test]
-fn a_choice_changes_the_texts_of_a_scene_and_nothing_else() -> Result<()> {
+fn a_choice_changes_the_texts_of_a_lesson_and_nothing_else() -> Result<()> {
     let file = "scenes/the-leader-dies";
     let address = "#scene=the-leader-dies&pause=2&lang=es";
     with_page("language-choice", address, |page| {
@@ -151,7 +151,7 @@ fn a_choice_changes_the_texts_of_a_scene_and_nothing_else() -> Result<()> {
         wait_for_pause(page, 2)?;
         wait_for_language(page, "ja")?;
         page.wait_for("the same texts", &format!("{all_texts} === {shown}"))?;
-        page.click("leave-scene")?;
+        page.click("leave-lesson")?;
         page.choose_in_menu("app-menu", "language", "en")?;
         wait_for_words(page, "to-learn", "Learn")
     })

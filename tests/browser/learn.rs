@@ -1,12 +1,12 @@
 //! The path: going on where one stopped, questions that come back, and the test.
 
 use anyhow::{Result, ensure};
-use glassraft_lessons::scene::built_in_scenes;
+use glassraft_lessons::lesson::built_in_lessons;
 use serde_json::{Value, json};
 
 use crate::keyboard::press;
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
-use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize};
 
 /// Adds the days that a test has let pass to the browser's calendar.
@@ -26,11 +26,11 @@ fn visit(page: &Page, day: u32) -> Result<()> {
     page.attribute("continue", "data-item").map(drop)
 }
 
-/// Shows the present pause of a scene, without waiting for the run to play there.
+/// Shows the present pause of a lesson, without waiting for the run to play there.
 fn arrive_at(page: &Page, pause: usize) -> Result<()> {
-    page.wait_for_attribute("scene", "data-pause", &pause.to_string())?;
-    let skip = "const scene = document.querySelector('[data-testid=\"scene\"]');
-        if (scene.dataset.arrived === 'false') scene.querySelector('[data-testid=\"scene-next\"]').click()";
+    page.wait_for_attribute("lesson", "data-pause", &pause.to_string())?;
+    let skip = "const lesson = document.querySelector('[data-testid=\"lesson\"]');
+        if (lesson.dataset.arrived === 'false') lesson.querySelector('[data-testid=\"lesson-next\"]').click()";
     page.session().run(skip, &[])?;
     wait_for_pause(page, pause)
 }
@@ -73,13 +73,13 @@ fn a_lesson_goes_on_where_it_was_left_and_then_the_next_one_begins() -> Result<(
         page.wait_for_attribute("continue", "data-item", "one-value-then-five-copies")?;
         ensure!(page.count("test-yourself")? == 0, "a test before a lesson");
 
-        page.click("scene-the-leader-dies")?;
+        page.click("lesson-the-leader-dies")?;
         arrive_at(page, 1)?;
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
         arrive_at(page, 2)?;
         visit(page, 0)?;
         page.wait_for_attribute("continue", "data-item", "the-leader-dies")?;
-        page.wait_for_attribute("scene-the-leader-dies", "data-state", "begun")?;
+        page.wait_for_attribute("lesson-the-leader-dies", "data-state", "begun")?;
         page.check_accessibility()?;
         page.click("continue")?;
         wait_for_pause(page, 2)?;
@@ -88,7 +88,7 @@ fn a_lesson_goes_on_where_it_was_left_and_then_the_next_one_begins() -> Result<(
         wait_for_pause(page, 6)?;
         visit(page, 0)?;
         page.wait_for_attribute("continue", "data-item", "a-slow-follower")?;
-        page.wait_for_attribute("scene-the-leader-dies", "data-state", "done")
+        page.wait_for_attribute("lesson-the-leader-dies", "data-state", "done")
     })
 }
 
@@ -136,7 +136,7 @@ fn a_wrong_answer_comes_back_on_another_run_until_it_was_right_twice() -> Result
 #[test]
 fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> Result<()> {
     with_page("test-yourself", "", |page| {
-        let seen: Vec<&str> = built_in_scenes().take(14).map(|it| it.name).collect();
+        let seen: Vec<&str> = built_in_lessons().take(14).map(|it| it.name).collect();
         let store = "localStorage['glassraft.seen'] = arguments[0].join('\\n') + '\\n'";
         page.session().run(store, &[json!(seen)])?;
         visit(page, 0)?;
@@ -159,10 +159,10 @@ fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> 
         page.wait_for_attribute("quiz-result", "data-wrong", &wrong.len().to_string())?;
         page.check_accessibility()?;
         for lesson in &wrong {
-            ensure!(page.count(&format!("scene-{lesson}"))? == 1, "{lesson}");
+            ensure!(page.count(&format!("lesson-{lesson}"))? == 1, "{lesson}");
         }
         // The result is still there after a look at a lesson.
-        page.click(&format!("scene-{}", wrong[0]))?;
+        page.click(&format!("lesson-{}", wrong[0]))?;
         arrive_at(page, 1)?;
         page.go_to("learn")?;
         page.wait_for_attribute("quiz-result", "data-wrong", &wrong.len().to_string())
@@ -173,8 +173,8 @@ fn a_test_asks_a_dozen_questions_and_leads_from_each_mistake_to_its_lesson() -> 
 fn the_last_lesson_of_a_topic_leads_back_to_the_path() -> Result<()> {
     with_page("to-path", "", |page| {
         page.open("#scene=break-forget-leases&pause=99")?;
-        page.wait_for_attribute("scene", "data-arrived", "true")?;
-        page.click("scene-next")?;
+        page.wait_for_attribute("lesson", "data-arrived", "true")?;
+        page.click("lesson-next")?;
         page.attribute("continue", "data-item").map(drop)
     })
 }
@@ -182,7 +182,7 @@ fn the_last_lesson_of_a_topic_leads_back_to_the_path() -> Result<()> {
 #[test]
 fn what_two_tabs_have_finished_is_joined() -> Result<()> {
     with_page("two-tabs", "#scene=a-stale-read&pause=99", |page| {
-        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.wait_for_attribute("lesson", "data-arrived", "true")?;
         // Another tab has finished a lesson meanwhile.
         let other = "localStorage['glassraft.seen'] += 'a-timeout-is-not-a-no\\n'";
         page.session().run(other, &[])?;
@@ -194,14 +194,14 @@ fn what_two_tabs_have_finished_is_joined() -> Result<()> {
             "the second lesson",
             "localStorage['glassraft.seen'].includes('race')",
         )?;
-        page.click("leave-scene")?;
+        page.click("leave-lesson")?;
         page.go_to("learn")?;
         for lesson in [
             "a-stale-read",
             "a-timeout-is-not-a-no",
             "two-transactions-race",
         ] {
-            page.wait_for_attribute(&format!("scene-{lesson}"), "data-state", "done")?;
+            page.wait_for_attribute(&format!("lesson-{lesson}"), "data-state", "done")?;
         }
         Ok(())
     })
@@ -236,9 +236,9 @@ fn on_a_phone_the_course_starts_without_scrolling() -> Result<()> {
 fn each_lesson_has_one_place() -> Result<()> {
     with_page("lesson-places", "#learn", |page| {
         let lists = |breaks_rule: bool| {
-            built_in_scenes().try_for_each(|lesson| {
+            built_in_lessons().try_for_each(|lesson| {
                 let expected = u64::from(lesson.name.starts_with("break-") == breaks_rule);
-                let name = format!("scene-{}", lesson.name);
+                let name = format!("lesson-{}", lesson.name);
                 ensure!(page.count(&name)? == expected, "{name}");
                 Ok(())
             })

@@ -1,12 +1,12 @@
 //! What a lecturer does with a few keys: a clean start, a value of the class, and its questions.
 
 use anyhow::{Result, ensure};
-use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_sample::sample;
 
 use crate::keyboard::{press, press_until, retype, wait_for_focus};
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
-use crate::scenes::wait_for_pause;
 use crate::systems::wait_for_lanes;
 
 const PRESENTED: &str = "#nodes=5&seed=7&view=present";
@@ -37,11 +37,11 @@ fn wait_for_catalogs(page: &Page, value: &str, count: usize) -> Result<()> {
 fn a_clean_start_keeps_the_lesson_before_it() -> Result<()> {
     let lesson = "#scene=minority-cannot-write&pause=2&view=present";
     with_page("anew", lesson, |page| {
-        page.wait_for_attribute("app", "data-scene", "true")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
         // The second one by mistake.
         press(page, "n")?;
         press(page, "n")?;
-        page.wait_for_attribute("app", "data-scene", "false")?;
+        page.wait_for_attribute("app", "data-lesson", "false")?;
         wait_for_catalogs(page, "dune", 5)?;
         page.click("key-z")?;
         page.wait_for_attribute("app", "data-seed", "3177")?;
@@ -156,13 +156,13 @@ fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
 #[test]
 fn sweep_all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<()> {
     with_page("rows-in-sight", "", |page| {
-        let scenes = built_in_scenes();
-        for scene in sample(
+        let lessons = built_in_lessons();
+        for lesson in sample(
             2,
-            scenes.filter(|scene| SceneSource::BuiltIn(scene).is_for_several()),
+            lessons.filter(|lesson| LessonSource::BuiltIn(lesson).is_for_several()),
         ) {
             for view in ["", "&view=present"] {
-                page.open(&format!("#scene={}{view}", scene.name))?;
+                page.open(&format!("#scene={}{view}", lesson.name))?;
                 wait_for_lanes(page)?;
                 press(page, "ArrowRight")?;
                 page.wait_for_attribute("side-by-side", "data-covered", "false")?;
@@ -173,7 +173,7 @@ fn sweep_all_systems_side_by_side_are_in_sight_on_a_small_projector() -> Result<
                 ensure!(
                     hidden == 0,
                     "{}{view}: {hidden} pixels are cut off",
-                    scene.name
+                    lesson.name
                 );
             }
         }

@@ -4,9 +4,9 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use crate::keyboard::{press, press_until};
+use crate::lessons::wait_for_pause;
 use crate::page::{Page, with_page};
 use crate::pause;
-use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize};
 
 /// Whether the card is inside the window, and covers neither the ring around its mark nor the caption.
@@ -164,7 +164,7 @@ fn only_lessons_after_the_first_chapter_show_their_commands() -> Result<()> {
             wait_for_pause(page, 2)?;
             let shown = page
                 .session()
-                .eval("!!document.querySelector('.scene-text code')")?;
+                .eval("!!document.querySelector('.lesson-text code')")?;
             ensure!(shown == has_commands, "{lesson}");
         }
         Ok(())

@@ -29,9 +29,9 @@ fn back_and_forward_lead_out_of_and_into_every_screen_and_keep_the_run() -> Resu
         change_the_past(page)?;
         let event = page.event()?;
         for (destination, opener, shown) in [
-            ("learn", "scene-an-election", "leave-scene"),
+            ("learn", "lesson-an-election", "leave-lesson"),
             ("learn", "task-a-new-leader", "show-hint"),
-            ("learn", "scene-ok-then-a-crash", "side-by-side"),
+            ("learn", "lesson-ok-then-a-crash", "side-by-side"),
             ("exam", "open-table", "leave-table"),
             ("exam", "all-changes", "changes"),
             ("exam", "open-practice", "leave-practice"),
@@ -58,7 +58,7 @@ fn back_and_forward_lead_out_of_and_into_every_screen_and_keep_the_run() -> Resu
 fn the_run_survives_a_reload_on_another_screen() -> Result<()> {
     with_page("history-reload", START, |page| {
         change_the_past(page)?;
-        page.open_scene("basics", "an-election")?;
+        page.open_lesson("basics", "an-election")?;
         page.wait_for("the lesson", "location.hash.includes('an-election')")?;
         page.reload()?;
         travel(page, -1, "learn")?;
@@ -116,7 +116,7 @@ fn an_unfinished_task_goes_on_where_it_was_left() -> Result<()> {
     with_page("task-kept", "#task=a-new-leader", |page| {
         page.leader_after(0)?;
         page.click("node-3")?;
-        page.open_scene("basics", "an-election")?;
+        page.open_lesson("basics", "an-election")?;
         page.go_to("learn")?;
         page.click("task-a-new-leader")?;
         page.wait_for_attribute("node-3", "data-role", "crashed")

@@ -30,8 +30,8 @@ fn the_page_opens_from_a_file() -> Result<()> {
         ensure!(page.wait_for_key("/shelf/4", &[1, 2, 3], 0)? == revision);
         page.go(&address("#scene=the-leader-dies")?)?;
         page.wait_for(
-            "the scene",
-            "document.querySelector('[data-testid=\"scene\"]') !== null",
+            "the lesson",
+            "document.querySelector('[data-testid=\"lesson\"]') !== null",
         )?;
 
         // A copied link begins with the path of the file.

@@ -74,7 +74,7 @@ fn the_page_reads_a_backup_by_itself() -> Result<()> {
         with_page("chosen-backup", "#nodes=3&seed=7", |page| {
             page.go_to("teach")?;
             page.session()
-                .type_into("[data-testid=\"scene-file\"]", file)?;
+                .type_into("[data-testid=\"lesson-file\"]", file)?;
             check_backup(page)
         })
     })
@@ -101,7 +101,7 @@ fn a_session_opens_with_all_its_branches() -> Result<()> {
 }
 
 #[test]
-fn an_address_keeps_its_scene_its_moment_and_its_view() -> Result<()> {
+fn an_address_keeps_its_lesson_its_moment_and_its_view() -> Result<()> {
     for fragment in [
         "scene=a-slow-follower&pause=2&view=present",
         "nodes=3&seed=7&at=40.1500000&view=embed",

@@ -280,15 +280,15 @@ impl Page {
             .map(drop)
     }
 
-    /// Opens a scene from a topic of the path.
-    pub(crate) fn open_scene(&self, topic: &str, name: &str) -> Result<()> {
+    /// Opens a lesson from a topic of the path.
+    pub(crate) fn open_lesson(&self, topic: &str, name: &str) -> Result<()> {
         if topic == "rules" {
             self.go_to("exam")?;
             self.click("all-changes")?;
         } else {
             self.go_to("learn")?;
         }
-        self.click(&format!("scene-{name}"))
+        self.click(&format!("lesson-{name}"))
     }
 
     /// Waits for the element with this `data-testid`, and returns an attribute of it.

@@ -116,7 +116,7 @@ fn a_wrong_answer_by_keyboard_is_explained_and_played() -> Result<()> {
         page.check_accessibility()?;
 
         page.click("watch-node")?;
-        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.wait_for_attribute("lesson", "data-arrived", "true")?;
         page.wait_for_attribute("picture", "data-picture", "logs")?;
         press(page, "Escape")?;
         page.wait_for_attribute("feedback", "data-right", "false")?;
@@ -146,13 +146,13 @@ fn a_teacher_asks_the_class_and_prints_variants() -> Result<()> {
         |page| {
             let picture = page.attribute("table-figure", "aria-label")?;
             page.click("ask-class")?;
-            page.wait_for_attribute("scene", "data-arrived", "true")?;
+            page.wait_for_attribute("lesson", "data-arrived", "true")?;
             let right = format!("answer-{}", question.poll().right() + 1);
             page.click(&right)?;
             page.wait_for_attribute("table-figure", "aria-label", &picture)?;
-            page.click("scene-next")?;
+            page.click("lesson-next")?;
             page.wait_for_attribute(&right, "data-right", "true")?;
-            page.click("leave-scene")?;
+            page.click("leave-lesson")?;
 
             page.go_to("teach")?;
             page.click("practice-sheet")?;

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
 use glassraft_lessons::lecture::{Content, Lecture, LectureSource};
-use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, LessonSource};
 use glassraft_sample::sample;
 use glassraft_webdriver::{Driver, Programs};
 use serde_json::json;
@@ -79,8 +79,8 @@ fn through_generated(page: &Page, part: usize) -> Result<Vec<String>> {
 }
 
 /// What a lesson has to show as this part, according to a native run of it.
-fn points(part: usize, lesson: &SceneSource) -> Result<Vec<String>> {
-    let mut player = ScenePlayer::new(Scene::parse(lesson.text())?)?;
+fn points(part: usize, lesson: &LessonSource) -> Result<Vec<String>> {
+    let mut player = LessonPlayer::new(Lesson::parse(lesson.text())?)?;
     player.advance(|| false)?;
     let (_, played) = player.into_played();
     let pauses = (1..).zip(played.pauses());

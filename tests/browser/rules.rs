@@ -2,8 +2,8 @@
 
 use anyhow::{Result, ensure};
 
+use crate::lessons::{skip_to, wait_for_pause};
 use crate::page::{Page, with_page};
-use crate::scenes::{skip_to, wait_for_pause};
 
 pub(crate) const LESSON: &str = "#scene=a-log-is-repaired";
 

@@ -31,7 +31,7 @@ fn an_action_can_be_undone_after_a_visit_to_a_lesson() -> Result<()> {
         page.wait_until_crashed(leader, true)?;
         search(page, "split vote")?;
         page.session().click("[data-address*='=a-split-vote']")?;
-        page.wait_for_attribute("app", "data-scene", "true")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
         page.click("to-cluster")?;
         page.wait_until_crashed(leader, true)?;
         page.click("undo")?;
@@ -45,7 +45,7 @@ fn looking_up_the_end_of_a_lesson_does_not_finish_it() -> Result<()> {
     with_page("search-progress", "#search=split+brain", |page| {
         page.wait_for_text("search-status", "result")?;
         page.session().click("[data-address*='=why-a-majority&']")?;
-        page.wait_for_attribute("app", "data-scene", "true")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
         ensure!(page.session().eval(is_finished)? == false);
         press(page, "ArrowLeft")?;
         let is_begun = "!!localStorage['glassraft.progress']?.includes('why-a-majority')";
@@ -99,9 +99,9 @@ fn the_single_file_searches_and_does_without_the_manual() -> Result<()> {
             page.attribute("teach", "id")?;
             ensure!(page.count("manual-link")? == 0);
             page.click("show-format")?;
-            page.wait_for_text("scene.md", "title:")?;
+            page.wait_for_text("lesson.md", "title:")?;
             press(page, "Escape")?;
-            page.wait_for_attribute("scene.md", "data-open", "false")
+            page.wait_for_attribute("lesson.md", "data-open", "false")
         },
     )
 }

@@ -155,12 +155,13 @@ fn a_moment_can_be_embedded() -> Result<()> {
 }
 
 #[test]
-fn an_embedded_scene_has_its_text() -> Result<()> {
+fn an_embedded_lesson_has_its_text() -> Result<()> {
     let fragment = "#scene=the-leader-dies&pause=2&view=embed";
-    with_page("embedded-scene", fragment, |page| {
+    with_page("embedded-lesson", fragment, |page| {
         let is_at = |pause: u64| {
-            let scene = "document.querySelector('[data-testid=\"scene\"]')?.dataset";
-            let condition = format!("{scene}?.pause === '{pause}' && {scene}?.arrived === 'true'");
+            let lesson = "document.querySelector('[data-testid=\"lesson\"]')?.dataset";
+            let condition =
+                format!("{lesson}?.pause === '{pause}' && {lesson}?.arrived === 'true'");
             page.wait_for(&format!("pause {pause}"), &condition)
         };
         is_at(2)?;

@@ -5,7 +5,7 @@ use anyhow::{Result, ensure};
 use crate::keyboard::press;
 use crate::page::{Page, with_page};
 
-/// Waits until all systems have played the scene that is shown side by side.
+/// Waits until all systems have played the lesson that is shown side by side.
 pub(crate) fn wait_for_lanes(page: &Page) -> Result<()> {
     let table = "document.querySelector('[data-testid=\"side-by-side\"]')";
     page.wait_for(

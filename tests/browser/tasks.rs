@@ -156,7 +156,7 @@ fn a_task_of_ones_own_opens_from_a_file_and_stays_in_the_address() -> Result<()>
     std::fs::write(&file, text)?;
     let result = with_page("own-task", "", |page| {
         page.go_to("teach")?;
-        let input = "[data-testid=\"scene-file\"]";
+        let input = "[data-testid=\"lesson-file\"]";
         page.session()
             .type_into(input, &file.display().to_string())?;
         crash(page, &[4])?;

@@ -20,22 +20,22 @@ fn the_own_run_waits_behind_lessons() -> Result<()> {
     with_page("set-aside", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         page.click("node-2")?;
-        page.open_scene("basics", "an-election")?;
-        page.wait_for_attribute("app", "data-scene", "true")?;
-        page.click("leave-scene")?;
+        page.open_lesson("basics", "an-election")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
+        page.click("leave-lesson")?;
         page.attribute("learn", "data-testid")?;
         page.go_to("cluster")?;
         page.wait_until_crashed(2, true)?;
 
-        page.open_scene("basics", "an-election")?;
-        page.wait_for_attribute("app", "data-scene", "true")?;
-        page.click("leave-scene")?;
-        page.open_scene("elections", "a-split-vote")?;
-        page.wait_for_attribute("app", "data-scene", "true")?;
+        page.open_lesson("basics", "an-election")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
+        page.click("leave-lesson")?;
+        page.open_lesson("elections", "a-split-vote")?;
+        page.wait_for_attribute("app", "data-lesson", "true")?;
         ensure!(page.count("notice")? == 0);
         page.click("present")?;
         press(page, "z")?;
-        page.wait_for_attribute("app", "data-scene", "false")?;
+        page.wait_for_attribute("app", "data-lesson", "false")?;
         page.wait_until_crashed(2, true)?;
         ensure!(page.nodes()?.len() == 3);
         Ok(())

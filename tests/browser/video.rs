@@ -8,9 +8,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use glassraft_webdriver::Session;
 
+use crate::lessons::wait_for_pause;
 use crate::page::{LIMIT, Page, screenshots, with_real_time};
 use crate::rules::{LESSON, MISMATCH};
-use crate::scenes::wait_for_pause;
 use crate::share::KEEP_OUTPUT;
 
 /// A lesson that waits in the middle of a write.
@@ -146,7 +146,7 @@ fn all_formats_hold_the_same_video_of_the_told_length() -> Result<()> {
         // The run has gone on, and comes back to the same moment.
         page.open("#scene=a-write-becomes-durable&pause=3&picture=cluster")?;
         wait_for_pause(page, 3)?;
-        page.click("scene-back")?;
+        page.click("lesson-back")?;
         wait_for_pause(page, 2)?;
         open_video(page)?;
         ensure!(save(page)? == gif, "the same moment gives another video");

@@ -59,8 +59,8 @@ function pause(mayScroll) {
   const explanation = one('explanation');
   const text = explanation.parentElement;
   const question = id('question');
-  const buttons = all('.scene-buttons button');
-  const next = one('scene-next') ?? one('scene-reveal');
+  const buttons = all('.lesson-buttons button');
+  const next = one('lesson-next') ?? one('lesson-reveal');
   const holdsFor = (selector, isRight) => all(selector).every(isRight);
   const parts = [`${question} h3`, `${question} li`, id('remember'), ...buttons.map(it => id(it.dataset.testid))];
   // Beneath a picture, the text takes none of the picture's two fifths of the height, and scrolls if the rest is too little.
@@ -84,7 +84,7 @@ function pause(mayScroll) {
 // A picture of at least this height stands beside the panel, and a finger hits every button.
 function low(height) {
   const picture = box(one('picture'));
-  const buttons = all(`${id('scene')} button:enabled, [data-testid^="try-"], ${id('app-menu')}`);
+  const buttons = all(`${id('lesson')} button:enabled, [data-testid^="try-"], ${id('app-menu')}`);
   const isLarge = it => box(it).height === 0 || box(it).height >= 44;
   return [
     ...outOfSight([id('picture'), NAMES, id('app-menu')]),

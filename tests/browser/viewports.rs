@@ -1,15 +1,15 @@
 //! What has to be in sight is in sight, in windows of every size.
 
 use anyhow::{Result, ensure};
-use glassraft_lessons::scene::{Scene, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, built_in_lessons};
 use glassraft_sample::{report, sample};
 use glassraft_webdriver::View;
 use serde_json::json;
 
 use crate::keyboard::{press, wait_for_focus};
 use crate::languages::{languages, wait_for_language};
+use crate::lessons::{lesson, skip_to, wait_for_pause};
 use crate::page::{Page, with_page};
-use crate::scenes::{scene, skip_to, wait_for_pause};
 use crate::systems::wait_for_lanes;
 
 pub(crate) const fn room(name: &'static str, width: u32, height: u32) -> View {
@@ -110,11 +110,11 @@ fn open_answers(page: &Page) -> Result<usize> {
     Ok(serde_json::from_value(page.session().eval(count)?)?)
 }
 
-/// Goes through the scene that waits at its first pause, and gives every wrong answer.
-fn faults_of_scene(page: &Page, name: &str) -> Result<Vec<String>> {
+/// Goes through the lesson that waits at its first pause, and gives every wrong answer.
+fn faults_of_lesson(page: &Page, name: &str) -> Result<Vec<String>> {
     let mut found = Vec::new();
     let mut answers = 0;
-    for pause in 1..=scene(page, "pauses")?.parse()? {
+    for pause in 1..=lesson(page, "pauses")?.parse()? {
         if pause > 1 {
             skip_to(page, pause)?;
         }
@@ -140,12 +140,12 @@ fn faults_of_scene(page: &Page, name: &str) -> Result<Vec<String>> {
     Ok(found)
 }
 
-/// Opens a scene at its first pause, without loading the page again.
+/// Opens a lesson at its first pause, without loading the page again.
 fn open_at_first_pause(page: &Page, name: &str, title: &str) -> Result<()> {
     let open = format!("location.hash = 'scene={name}&pause=1'");
     page.session().run(&open, &[])?;
     let is_shown = format!(
-        "document.querySelector('[data-testid=\"scene\"]')?.ariaLabel === {}",
+        "document.querySelector('[data-testid=\"lesson\"]')?.ariaLabel === {}",
         json!(title)
     );
     page.wait_for(name, &is_shown)?;
@@ -153,23 +153,20 @@ fn open_at_first_pause(page: &Page, name: &str, title: &str) -> Result<()> {
 }
 
 /// A class reads the question, all answers, the explanation and what comes next without scrolling. Who has answered
-/// wrongly sees why, and the sentence to remember. It samples every second scene, so that two tests share the work.
-fn check_scenes(first: usize) -> Result<()> {
+/// wrongly sees why, and the sentence to remember. It samples every second lesson, so that two tests share the work.
+fn check_lessons(first: usize) -> Result<()> {
     with_page(&format!("room-{first}"), "#scene=an-election", |page| {
         let mut found = Vec::new();
-        let own = built_in_scenes().skip(first).step_by(2);
+        let own = built_in_lessons().skip(first).step_by(2);
         let parsed = own.map(|built_in| {
             (
                 built_in.name,
-                Scene::parse(built_in.source).expect("the lesson is valid"),
+                Lesson::parse(built_in.source).expect("the lesson is valid"),
             )
         });
-        for (name, lesson) in sample(
-            1,
-            parsed.filter(|(_, lesson)| lesson.system_kinds().len() == 1),
-        ) {
+        for (name, lesson) in sample(1, parsed.filter(|(_, lesson)| lesson.systems().len() == 1)) {
             open_at_first_pause(page, name, lesson.title())?;
-            let faults = faults_of_scene(page, name)?;
+            let faults = faults_of_lesson(page, name)?;
             // A full run takes so long that it should not keep its findings until the end.
             report(&format!("has checked {name}, with the faults {faults:?}"));
             found.extend(faults);
@@ -180,13 +177,13 @@ fn check_scenes(first: usize) -> Result<()> {
 }
 
 #[test]
-fn sweep_every_pause_of_the_even_scenes_fits_the_room() -> Result<()> {
-    check_scenes(0)
+fn sweep_every_pause_of_the_even_lessons_fits_the_room() -> Result<()> {
+    check_lessons(0)
 }
 
 #[test]
-fn sweep_every_pause_of_the_odd_scenes_fits_the_room() -> Result<()> {
-    check_scenes(1)
+fn sweep_every_pause_of_the_odd_lessons_fits_the_room() -> Result<()> {
+    check_lessons(1)
 }
 
 /// In a low window, a beginner's text stands beside the picture, and shrinks like any other.
@@ -216,7 +213,7 @@ fn sweep_a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
         // Each size breaks in another language.
         let cases = || views.iter().zip(tags.iter().cycle());
         let rule = |(view, tag): (&View, &String)| {
-            let button = format!("[data-testid=scene-back]:lang({tag})");
+            let button = format!("[data-testid=lesson-back]:lang({tag})");
             let height = view.height;
             format!("@media (height: {height}px) {{ {button} {{ translate: -200vw }} }}")
         };
@@ -225,7 +222,7 @@ fn sweep_a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
             document.adoptedStyleSheets = [sheet];";
         let rules: String = cases().map(rule).collect();
         page.session().run(add, &[json!(rules)])?;
-        let fault = "[data-testid=\"scene-back\"] is out of sight";
+        let fault = "[data-testid=\"lesson-back\"] is out of sight";
         let expected: Vec<String> = cases()
             .map(|(view, tag)| format!("{}: {tag}: {fault}", view.name))
             .collect();
@@ -235,7 +232,7 @@ fn sweep_a_fault_is_found_in_just_its_language_and_size() -> Result<()> {
     })
 }
 
-/// Opens a scene for several systems without loading the page again, and waits until all have played it.
+/// Opens a lesson for several systems without loading the page again, and waits until all have played it.
 fn open_side_by_side(page: &Page, address: &str, language: &str) -> Result<()> {
     let table = "document.querySelector('[data-testid=\"side-by-side\"]')";
     let open = format!("window.tableBefore = {table}; location.hash = arguments[0]");
@@ -251,9 +248,9 @@ fn sweep_systems_side_by_side_fit_a_low_window_and_a_phone() -> Result<()> {
     with_page("room-systems", "", |page| {
         let mut found = Vec::new();
         let mut names = Vec::new();
-        for built_in in built_in_scenes() {
-            let parsed = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
-            if parsed.system_kinds().len() > 1 {
+        for built_in in built_in_lessons() {
+            let parsed = Lesson::parse(built_in.source).map_err(anyhow::Error::msg)?;
+            if parsed.systems().len() > 1 {
                 names.push(built_in.name);
             }
         }

@@ -93,7 +93,7 @@ fn a_lesson_goes_on_and_becomes_a_video() -> Result<()> {
         server.url()
     ))?;
     read(session, "app", "This is all that")?;
-    click(session, "scene-next")?;
+    click(session, "lesson-next")?;
     read(session, "app", "We start again")?;
 
     session.go(&format!("{}{IN_A_WRITE}", server.url()))?;

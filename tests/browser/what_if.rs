@@ -93,10 +93,10 @@ fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
 
         page.click("place-3-3")?;
         page.click("play-example")?;
-        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.wait_for_attribute("lesson", "data-arrived", "true")?;
         page.wait_for_text("explanation", "n2 wins term 5")?;
         page.wait_for_attribute("node-2", "data-role", "leader")?;
-        page.click("leave-scene")?;
+        page.click("leave-lesson")?;
         page.wait_for_text("card-entry", "Can entry 3 of term 2 be lost?")?;
         page.click("leave-table")?;
         page.go_to("cluster")?;
@@ -128,15 +128,15 @@ fn a_phone_opens_an_impossible_table_and_votes_on_it() -> Result<()> {
         page.wait_for_text("table-headline", "What can happen from here?")?;
         page.click("ask-class")?;
         page.wait_for_attribute("table-figure", "aria-label", "1123 1223 11")?;
-        page.wait_for_attribute("scene", "data-arrived", "true")?;
+        page.wait_for_attribute("lesson", "data-arrived", "true")?;
         page.click("answer-2")?;
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
         page.wait_for_attribute("answer-2", "data-right", "true")?;
         page.wait_for(
             "the marks",
             "document.querySelector('.table-figure .offending') !== null",
         )?;
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
 
         page.click("reveal-reach")?;
         page.wait_for_text("card-reach", "Log Matching")?;

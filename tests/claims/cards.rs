@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::Run;
 use glassraft_world::SystemKind::{self, Consul, Etcd, Maelstrom, Raft, Redis, ZooKeeper};
 use glassraft_world::{MessageKind, Packet, Setup};
@@ -79,7 +79,7 @@ fn a_read_that_consul_forwards_and_its_gossip_do_not_open_the_cards_of_raft() {
     let selectors = SELECTORS.iter().filter(|(mark, _)| mark.holds_in(Consul));
     let cards =
         Vec::from_iter(selectors.map(|(mark, text)| (*mark, Selector::parse(text).unwrap())));
-    for picture in [Picture::Cluster, Picture::Sequence] {
+    for picture in [ViewKind::Cluster, ViewKind::Sequence] {
         store.show_as(picture);
         let mut labels = BTreeMap::new();
         let mut kinds = BTreeSet::new();

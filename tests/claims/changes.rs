@@ -1,7 +1,7 @@
 //! The stories, lessons and tasks of changed rules, and what the view says in runs with such rules.
 
-use glassraft_lessons::harm::Harm;
-use glassraft_lessons::scene::{Scene, ScenePlayer};
+use glassraft_lessons::harm::ChangeVerdict;
+use glassraft_lessons::lesson::{Lesson, LessonPlayer};
 use glassraft_lessons::task::Task;
 use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
@@ -17,8 +17,8 @@ use super::{conclude, seeds, tables};
 /// How long a lesson of etcd goes on after its last step, in µs.
 const REST_US: u64 = 20_000_000;
 
-fn play(scene: Scene, name: &str) -> ScenePlayer {
-    let mut player = ScenePlayer::new(scene).expect("the lesson has a valid setup");
+fn play(lesson: Lesson, name: &str) -> LessonPlayer {
+    let mut player = LessonPlayer::new(lesson).expect("the lesson has a valid setup");
     while !player
         .advance(|| false)
         .unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -37,19 +37,19 @@ fn check_each(check: fn(RuleChange)) {
 #[test]
 fn each_change_plays_as_a_lesson_and_as_a_vote() {
     check_each(|change| {
-        let harm = Harm::of(change);
+        let harm = ChangeVerdict::of(change);
         let vote = vote_lesson(change);
         let parse =
-            |text: &str| Scene::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+            |text: &str| Lesson::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let (_, played) = play(parse(&vote), &vote).into_runs();
         let question = played.steps[0]
             .question
             .as_ref()
             .expect("the vote comes first");
         let expected = match harm {
-            Harm::Safety(_) => "violate",
-            Harm::Progress => "halt",
-            Harm::Time => "slower",
+            ChangeVerdict::Safety(_) => "violate",
+            ChangeVerdict::Progress => "halt",
+            ChangeVerdict::Time => "slower",
             _ => "no real difference",
         };
         assert!(
@@ -62,7 +62,11 @@ fn each_change_plays_as_a_lesson_and_as_a_vote() {
             assert!(vote.contains(&text.text()), "{change}");
         }
         let lesson = harm_lesson(change);
-        assert_eq!(lesson.is_none(), harm == Harm::NotFound, "{change}");
+        assert_eq!(
+            lesson.is_none(),
+            harm == ChangeVerdict::NotFound,
+            "{change}"
+        );
         if let Some(text) = lesson {
             assert!(
                 vote.ends_with(&text[text.find("\n## ").unwrap()..]),
@@ -112,7 +116,7 @@ fn each_story_tells_every_step_and_a_difference() {
         );
         assert!(captions.iter().all(|it| it.ends_with('.')), "{change}");
         assert_ne!(changed.2, correct.2, "{change}");
-        if let Harm::Safety(promise) = Harm::of(change) {
+        if let ChangeVerdict::Safety(promise) = ChangeVerdict::of(change) {
             assert!(
                 changed.2.contains(&format!("end, {} is", promise.name())),
                 "{change}"
@@ -144,7 +148,7 @@ fn a_story_tells_what_its_tables_cannot_show() {
     for mistake in Mistake::all() {
         assert_eq!(
             conditions(mistake).is_none(),
-            matches!(mistake.harm(), Harm::Safety(promise) if promise != Promise::PersistentVote)
+            matches!(mistake.harm(), ChangeVerdict::Safety(promise) if promise != Promise::PersistentVote)
         );
     }
 }
@@ -157,7 +161,7 @@ fn each_mistake_has_an_address_and_those_of_etcd_do_their_harm() {
             Some(mistake)
         );
         assert_eq!(mistake.etcd_lesson().is_some(), mistake.in_etcd().is_some());
-        if let (Mistake::EtcdOnly(_), Some(Item::Lesson(lesson)), Harm::Safety(promise)) =
+        if let (Mistake::EtcdOnly(_), Some(Item::Lesson(lesson)), ChangeVerdict::Safety(promise)) =
             (mistake, mistake.etcd_lesson(), mistake.harm())
         {
             let (mut run, _) = play(parsed(lesson), lesson.name).into_played();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_lessons::scene::{Picture, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, ViewKind, built_in_lessons};
 use scraper::{ElementRef, Html};
 
 use crate::session::Store;
@@ -12,14 +12,14 @@ use super::marks::element::{attribute, has, inside, text, texts};
 
 fn cluster_view(store: &Store, pause: usize, screen: Screen) -> Html {
     store.show_still_pause(pause);
-    store.show_as(Picture::Cluster);
+    store.show_as(ViewKind::Cluster);
     Html::parse_fragment(&static_html::html(store, screen))
 }
 
 /// The texts of some elements on the projector, at a pause that is counted from 1.
 fn projected(lesson: &str, pause: usize, selector: &str) -> Vec<String> {
-    let found = built_in_scenes().find(|scene| scene.name == lesson);
-    let store = Store::still_lesson(SceneSource::BuiltIn(found.expect("the lesson exists")));
+    let found = built_in_lessons().find(|shown| shown.name == lesson);
+    let store = Store::still_lesson(LessonSource::BuiltIn(found.expect("the lesson exists")));
     texts(
         cluster_view(&store, pause - 1, SCREENS[1]).root_element(),
         selector,
@@ -45,18 +45,18 @@ fn font_px(element: ElementRef<'_>) -> f64 {
 fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
     let screens: Vec<Screen> = SCREENS.into_iter().chain(SMALL_SCREENS).collect();
     let mut wrong = Vec::new();
-    for lesson in built_in_scenes() {
-        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.lesson.clone().expect("it is open");
+    for lesson in built_in_lessons() {
+        let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
+        let shown = store.view().throttled.lesson.clone().expect("it is open");
         // A node says its role and its term, but a server of Redis has no term.
         let details =
             1 + usize::from(store.view().setup.system != glassraft_world::SystemKind::Redis);
-        for pause in 0..scene.pauses.len() {
-            let hides_roles = scene
+        for pause in 0..shown.pauses.len() {
+            let hides_roles = shown
                 .focus
                 .as_ref()
                 .is_some_and(|focus| focus[pause].hides_roles);
-            let hides_terms = scene
+            let hides_terms = shown
                 .focus
                 .as_ref()
                 .is_some_and(|focus| focus[pause].hides_terms);
@@ -136,7 +136,7 @@ fn a_term_of_two_digits_stays_inside_its_entry() {
          ```console\nelection-timeout n3 10\nelection-timeout n1 n2 19\nuntil leader and quiet\n{}run 1s\nexpect term = 17 on all\n```\n",
         transfers.repeat(8)
     );
-    let store = Store::still_lesson(SceneSource::Text(source));
+    let store = Store::still_lesson(LessonSource::Text(source));
     for screen in SCREENS {
         let html = cluster_view(&store, 0, screen);
         let terms = texts(html.root_element(), ".term");

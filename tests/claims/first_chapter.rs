@@ -1,6 +1,6 @@
 //! The course's first chapter asks for no knowledge that it has not given, and every lesson's captions keep to its point.
 
-use glassraft_lessons::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, SpanStyle, Text, ViewKind, built_in_lessons};
 use regex::Regex;
 use scraper::Html;
 
@@ -91,10 +91,10 @@ fn the_first_chapter_uses_no_term_before_it_has_introduced_it() {
             panic!("the chapter has only lessons")
         };
         minutes += parsed(lesson).minutes();
-        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
+        let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
         for pause in 0..lesson_view(&store).pauses.len() {
             store.show_still_pause(pause);
-            assert_eq!(store.view().picture, Picture::Cluster, "{}", lesson.name);
+            assert_eq!(store.view().picture, ViewKind::Cluster, "{}", lesson.name);
             let view = lesson_view(&store);
             let panel = panel_texts(&view);
             let emphasised = panel
@@ -128,8 +128,8 @@ fn the_first_chapter_uses_no_term_before_it_has_introduced_it() {
 
 #[test]
 fn the_caption_at_a_pause_is_a_part_of_what_the_step_says() {
-    for lesson in built_in_scenes().filter(|lesson| parsed(lesson).system_kinds().len() == 1) {
-        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
+    for lesson in built_in_lessons().filter(|lesson| parsed(lesson).systems().len() == 1) {
+        let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
         for pause in 0..lesson_view(&store).pauses.len() {
             store.show_still_pause(pause);
             if store.view().lesson_chart().is_none() {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_explanation::stop::{Highlight, Meter, Stop, previous_stop};
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::{Event, EventId, SystemKind};
 use rand::{Rng, SeedableRng};
@@ -101,8 +101,8 @@ fn aspects(node: &NodeFrame) -> [String; 3] {
 
 /// Which of these aspects a highlight tells.
 fn tells(highlight: &Highlight) -> [bool; 3] {
+    use Caption as S;
     use Highlight as H;
-    use Sentence as S;
     match highlight {
         H::Restarted
         | H::Narrated(S::Crashed { .. } | S::Restarted { .. } | S::Halted { .. }, _) => [true; 3],
@@ -262,14 +262,14 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
             .then(|| SCREENS[random.gen_range(0..SCREENS.len())]);
         check_shown(&store, screen.as_slice(), &at, findings);
         store.show_in(view.voice);
-        for picture in [Picture::Sequence, Picture::Logs, Picture::Cluster] {
+        for picture in [ViewKind::Sequence, ViewKind::Logs, ViewKind::Cluster] {
             store.show_as(picture);
             assert_eq!(
                 store.view().stop().map(|same| &same.events),
                 Some(&stop.events),
                 "{at}"
             );
-            if picture == Picture::Logs
+            if picture == ViewKind::Logs
                 && let Some(screen) = screen
             {
                 check_picture(&store, screen, &at, findings);

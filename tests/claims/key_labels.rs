@@ -6,8 +6,8 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
-use glassraft_explanation::narration::{Sentence, Subject};
-use glassraft_lessons::scene::Picture;
+use glassraft_explanation::narration::{Caption, Subject};
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 use scraper::{ElementRef, Html};
@@ -63,7 +63,7 @@ fn assert_distinct(labels: impl IntoIterator<Item = String>) {
 
 fn caption(subject: Subject, voice: Voice) -> String {
     let node = NodeId::new(1).unwrap();
-    let sentence = Sentence::Applied {
+    let sentence = Caption::Applied {
         node,
         subject,
         hears: false,
@@ -170,7 +170,7 @@ fn check_catalogs(original: &Run) {
             .collect::<String>()
     };
     let mut most = 0;
-    for picture in [Picture::Cluster, Picture::Logs] {
+    for picture in [ViewKind::Cluster, ViewKind::Logs] {
         store.show_as(picture);
         for screen in SCREENS {
             let html = Html::parse_fragment(&static_html::html(&store, screen));

@@ -1,7 +1,7 @@
 //! The pictures of a run with several keys.
 
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 use scraper::Html;
@@ -47,7 +47,7 @@ fn entries_name_their_keys_and_rows_are_sorted() {
                     Some(entry)
                 );
             }
-            for picture in [Picture::Cluster, Picture::Logs] {
+            for picture in [ViewKind::Cluster, ViewKind::Logs] {
                 store.show_as(picture);
                 for screen in SCREENS {
                     let drawn = static_html::html(&store, screen);

@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 
@@ -116,10 +116,10 @@ fn a_node_cannot_tell_a_crash_from_a_pause_a_partition_or_a_delay() {
 
 #[test]
 fn the_three_silences_of_the_lesson_look_alike() {
-    let lesson = built_in_scenes()
-        .find(|scene| scene.name == "what-a-node-knows")
+    let lesson = built_in_lessons()
+        .find(|lesson| lesson.name == "what-a-node-knows")
         .unwrap();
-    let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
+    let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
     let [first, second, third, revealed] = [0, 1, 2, 3].map(|pause| {
         store.show_still_pause(pause);
         let drawn = static_html::html(&store, SCREENS[1]);

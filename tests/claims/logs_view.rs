@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{PutRequest, Request};
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_world::{Action, EventId, Setup, SystemKind};
@@ -107,7 +107,7 @@ fn every_cell_mark_and_number_is_true_in_random_runs() {
         let store = Store::still(run);
         for (events, screen) in moments.into_iter().zip(&mut screens) {
             store.show_still(events);
-            store.show_as(Picture::Logs);
+            store.show_as(ViewKind::Logs);
             let html = checked(
                 &store,
                 screen,
@@ -133,7 +133,7 @@ fn configurations_and_snapshots_of_the_whole_paper_are_true() {
         let store = Store::still(run);
         for (events, screen) in moments.into_iter().zip(&mut screens) {
             store.show_still(events);
-            store.show_as(Picture::Logs);
+            store.show_as(ViewKind::Logs);
             let html = checked(&store, screen, &format!("{name}, event {events}"));
             unseen.retain(|mark| !html.contains(mark));
         }
@@ -191,7 +191,7 @@ fn a_log_of_ten_thousand_entries_has_no_more_cells_than_a_short_one() {
         assert!(last > writes as u64, "only {last} entries are committed");
         let store = Store::still(run);
         store.show_still(end);
-        store.show_as(Picture::Logs);
+        store.show_as(ViewKind::Logs);
         checked(&store, SCREENS[0], "a long log")
             .matches("class=\"chip")
             .count()

@@ -2,7 +2,7 @@
 //!
 //! Each sentence has a [`Claim`](claim::Claim): the id of its message, and a condition on what the nodes hold when it appears. The
 //! picture has such conditions, too. They are written apart from the code that chooses the words and draws the marks, as
-//! the checks of the promises are. Random runs with all faults, all scenes and the solutions of all tasks hold the view
+//! the checks of the promises are. Random runs with all faults, all lessons and the solutions of all tasks hold the view
 //! to them. A text without a condition fails, too.
 //!
 //! # Modules
@@ -312,8 +312,8 @@ fn sentences_and_pictures_of_new_clusters_are_true() {
 }
 
 #[test]
-fn sentences_and_pictures_of_scenes_are_true() {
-    conclude("Scenes", check_lessons());
+fn sentences_and_pictures_of_lessons_are_true() {
+    conclude("Lessons", check_lessons());
 }
 
 /// A student looks longest at the moment of the solution.

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Sentence, writes_need_keys};
+use glassraft_explanation::narration::{Caption, writes_need_keys};
 use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_explanation::story::Content;
-use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, built_in_lessons};
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_world::{Action, EventId, SystemKind, Workload};
@@ -88,20 +88,20 @@ pub(super) fn check_runs(
     findings
 }
 
-/// Plays all scenes, and checks the view at each pause.
+/// Plays all lessons, and checks the view at each pause.
 pub(super) fn check_lessons() -> Findings {
     let mut findings = Findings::default();
-    for scene in built_in_scenes() {
-        let parsed = Scene::parse(scene.source).expect("the scene is valid");
-        for system in parsed.system_kinds() {
-            let scene_of_system = Scene::parse_on(scene.source, Some(*system));
-            let mut player = ScenePlayer::new(scene_of_system.expect("the scene is valid"))
-                .expect("the scene has a valid setup");
-            while !player.advance(|| true).expect("the scene holds") {}
+    for lesson in built_in_lessons() {
+        let parsed = Lesson::parse(lesson.source).expect("the lesson is valid");
+        for system in parsed.systems() {
+            let lesson_of_system = Lesson::parse_on(lesson.source, Some(*system));
+            let mut player = LessonPlayer::new(lesson_of_system.expect("the lesson is valid"))
+                .expect("the lesson has a valid setup");
+            while !player.advance(|| true).expect("the lesson holds") {}
             let (runs, played) = player.into_runs();
             let stores: Vec<Store> = runs.into_iter().map(Store::still).collect();
             for pause in played.pauses() {
-                let at = format!("{} on {system:?}, step {}", scene.name, pause.step + 1);
+                let at = format!("{} on {system:?}, step {}", lesson.name, pause.step + 1);
                 let store = &stores[pause.run];
                 store.show_still(pause.position.events);
                 check_shown(store, &SCREENS, &at, &mut findings);
@@ -134,7 +134,7 @@ pub(super) fn check_run(
     let of_each_kind = store.sentences().into_iter().filter_map(|(id, sentence)| {
         // All orders to the paper's Raft have the same kind of action.
         let order = match &sentence {
-            Sentence::Acted { action } => action.order().cloned(),
+            Caption::Acted { action } => action.order().cloned(),
             _ => None,
         };
         let kind = (discriminant(&sentence), order.as_ref().map(discriminant));
@@ -189,7 +189,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     let caption = view.throttled.caption.as_ref();
     let phase = view.throttled.insight.phase.as_ref();
     if let Some(told) = phase.filter(|it| {
-        it.sentence.is_some() || !matches!(it.phase.content, Content::Stop | Content::Sentence)
+        it.sentence.is_some() || !matches!(it.phase.content, Content::Stop | Content::Caption)
     }) {
         let about = told.sentence.as_ref().and(told.phase.event);
         return check_text(
@@ -257,7 +257,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     if let Some(shown) = caption.filter(|shown| {
         !matches!(
             shown.sentence,
-            Sentence::Routine(_) | Sentence::MessageSent { .. }
+            Caption::Routine(_) | Caption::MessageSent { .. }
         )
     }) {
         let narrated = words::sentence(view.voice, view.setup.system, &shown.sentence);

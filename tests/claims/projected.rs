@@ -1,7 +1,7 @@
 //! What a class sees in lessons and lectures agrees with their texts, and gives no answer away.
 
 use glassraft_lessons::lecture::{Content, Lecture, built_in_lectures};
-use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, LessonSource, built_in_lessons};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::orders::RuleChange;
 use glassraft_world::raft_log::LogEntry;
@@ -16,9 +16,9 @@ use crate::words::{log_table, rule_changes};
 use super::marks::element::texts;
 
 /// For each pause, the texts of some elements on the projector.
-fn projected(source: SceneSource, selector: &str) -> Vec<Vec<String>> {
+fn projected(source: LessonSource, selector: &str) -> Vec<Vec<String>> {
     let store = Store::still_lesson(source);
-    let scene = store.view().throttled.lesson.clone().expect("it is open");
+    let lesson = store.view().throttled.lesson.clone().expect("it is open");
     let at = |pause| {
         store.show_still_pause(pause);
         texts(
@@ -26,17 +26,17 @@ fn projected(source: SceneSource, selector: &str) -> Vec<Vec<String>> {
             selector,
         )
     };
-    (0..scene.pauses.len()).map(at).collect()
+    (0..lesson.pauses.len()).map(at).collect()
 }
 
 #[test]
 fn a_restored_rule_is_not_blamed_for_an_earlier_violation() {
-    let lesson = built_in_scenes()
+    let lesson = built_in_lessons()
         .find(|it| it.name == "read-only-queries")
         .unwrap();
-    let marks = projected(SceneSource::BuiltIn(lesson), ".broken, .modified");
+    let marks = projected(LessonSource::BuiltIn(lesson), ".broken, .modified");
     assert_eq!(Vec::from_iter(marks.iter().map(Vec::len)), [2, 0, 2, 0, 0]);
-    let own = projected(SceneSource::Text(lesson.source.to_owned()), ".broken");
+    let own = projected(LessonSource::Text(lesson.source.to_owned()), ".broken");
     assert_eq!(
         own[..2],
         [
@@ -57,8 +57,8 @@ fn a_lesson_that_returns_to_earlier_logs_returns_to_their_commit_indexes() {
         };
         Vec::from_iter(frame.nodes.iter().map(|node| of_node(node)))
     };
-    for lesson in built_in_scenes().filter(|it| it.source.contains("\nagain logs")) {
-        let mut player = ScenePlayer::new(Scene::parse(lesson.source).unwrap()).unwrap();
+    for lesson in built_in_lessons().filter(|it| it.source.contains("\nagain logs")) {
+        let mut player = LessonPlayer::new(Lesson::parse(lesson.source).unwrap()).unwrap();
         while !player.advance(|| false).unwrap() {}
         let (runs, played) = player.into_runs();
         let first = played.pauses().into_iter().filter(|pause| pause.run == 0);
@@ -78,8 +78,8 @@ fn a_lesson_that_returns_to_earlier_logs_returns_to_their_commit_indexes() {
 fn only_a_lesson_that_explains_them_shows_the_addresses_of_members() {
     let has_members =
         |source: &str| source.contains("\njoin ") || source.contains("\nreconfigure ");
-    for lesson in built_in_scenes().filter(|it| has_members(it.source)) {
-        let labels = projected(SceneSource::BuiltIn(lesson), "svg text").concat();
+    for lesson in built_in_lessons().filter(|it| has_members(it.source)) {
+        let labels = projected(LessonSource::BuiltIn(lesson), "svg text").concat();
         let mut prose = lesson.source.split("```").step_by(2);
         assert_eq!(
             labels.iter().any(|label| label.contains("address")),
@@ -93,8 +93,10 @@ fn only_a_lesson_that_explains_them_shows_the_addresses_of_members() {
 /// The text names them without a slash, so `visible_data` does not take them for keys.
 #[test]
 fn the_keys_of_figure_12_are_projected_wherever_its_text_names_them() {
-    let lesson = built_in_scenes().find(|it| it.name == "figure-12").unwrap();
-    let pauses = projected(SceneSource::BuiltIn(lesson), "svg text, svg text > title");
+    let lesson = built_in_lessons()
+        .find(|it| it.name == "figure-12")
+        .unwrap();
+    let pauses = projected(LessonSource::BuiltIn(lesson), "svg text, svg text > title");
     for labels in [&pauses[0], &pauses[1], &pauses[4]] {
         for key in ["x", "y"] {
             let shows = |label: &String| {
@@ -111,7 +113,7 @@ fn the_keys_of_figure_12_are_projected_wherever_its_text_names_them() {
 fn both_entries_of_a_repeated_request_have_labels() {
     for change in [RuleChange::NoDuplicateFilter, RuleChange::FilterOnArrival] {
         let pauses = projected(
-            SceneSource::Text(rule_changes::harm_lesson(change).unwrap()),
+            LessonSource::Text(rule_changes::harm_lesson(change).unwrap()),
             ".cell text",
         );
         for labels in pauses {
@@ -139,7 +141,7 @@ fn the_replay_with_the_correct_rule_goes_as_far_as_its_text() {
         let Some(last) = told.captures_iter(replay).last() else {
             continue;
         };
-        let mut player = ScenePlayer::new(Scene::parse(&lesson).unwrap()).unwrap();
+        let mut player = LessonPlayer::new(Lesson::parse(&lesson).unwrap()).unwrap();
         while !player.advance(|| false).unwrap() {}
         let node = &player.run().frame().nodes[last[1].parse::<usize>().unwrap() - 1];
         let reached = if &last[2] == "wins term" {

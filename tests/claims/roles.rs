@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{Role, TimerKind};
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{NodeFrame, Run};
 use glassraft_world::NodeEvent;
@@ -72,7 +72,7 @@ fn reasons(run: &Run, name: &str) -> Vec<String> {
     let mut copy = Run::replay(run.recording()).unwrap();
     copy.advance(run.now());
     let store = Store::still(copy);
-    store.show_as(Picture::Roles);
+    store.show_as(ViewKind::Roles);
     let mut frame = run.frame_after(0).unwrap();
     let mut step = Vec::new();
     let mut found = Vec::new();

@@ -2,8 +2,8 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
+use glassraft_lessons::lesson::Named;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
-use glassraft_lessons::scene::Named;
 use glassraft_lessons::sides::Sides;
 use glassraft_lessons::visible_data::WantedKeys;
 use glassraft_run::Run;

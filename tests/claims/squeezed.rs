@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use regex::Regex;
 
 use crate::session::Store;
@@ -15,7 +15,7 @@ fn busy(system: &str, nodes: u8, write: &str) -> Store {
     } else {
         ""
     };
-    Store::still_lesson(SceneSource::Text(format!(
+    Store::still_lesson(LessonSource::Text(format!(
         "---\ntitle: Busy\nsystem: {system}\nnodes: {nodes}\n---\n\n\
          ## A write\n\n```console\nuntil leader\n{write} dune\n{write} emma &\nrun 60ms\nexpect leader\n```\n\n\
          ## Faults\n\n```console\n{faults}\nrun 2s\nexpect running > 0\n```\n"
@@ -38,10 +38,10 @@ fn no_view_draws_a_negative_size() {
     ] {
         let store = busy(system, nodes, write);
         let pictures = [
-            Some(Picture::Cluster),
-            Some(Picture::Logs),
-            Some(Picture::Sequence),
-            Some(Picture::Roles),
+            Some(ViewKind::Cluster),
+            Some(ViewKind::Logs),
+            Some(ViewKind::Sequence),
+            Some(ViewKind::Roles),
             None,
         ];
         for (pause, picture) in (0..2).flat_map(|pause| pictures.map(|picture| (pause, picture))) {

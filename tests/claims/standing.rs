@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::outcome::{Catalogs, Leader, RequestFate, Standing};
-use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use glassraft_run::{Asked, Frame, NodeFrame, NodeState, Told};
 use glassraft_world::SystemKind;
@@ -172,8 +172,8 @@ fn only_the_last_eight_requests_are_listed_each_with_its_own_id() {
 
 #[test]
 fn a_lesson_a_task_and_the_view_of_one_node_do_not_say_where_things_stand() {
-    let lesson = Store::still_lesson(SceneSource::BuiltIn(
-        built_in_scenes().next().expect("there is one"),
+    let lesson = Store::still_lesson(LessonSource::BuiltIn(
+        built_in_lessons().next().expect("there is one"),
     ));
     let task = Store::still_task(TaskSource::BuiltIn(
         built_in_tasks().next().expect("there is one"),

@@ -6,7 +6,7 @@ use std::mem::discriminant;
 use std::sync::LazyLock;
 
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, SpanStyle, Text, ViewKind, built_in_lessons};
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use glassraft_run::Frame;
 use glassraft_world::{EventId, EventKind};
@@ -19,9 +19,9 @@ use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS};
 use super::marks;
 
 /// The texts that a student reads at the current pause.
-fn texts(scene: &LessonView) -> Vec<&Text> {
-    let pause = scene.pauses[scene.current];
-    let step = &scene.played.steps[pause.step];
+fn texts(lesson: &LessonView) -> Vec<&Text> {
+    let pause = lesson.pauses[lesson.current];
+    let step = &lesson.played.steps[pause.step];
     let mut texts = Vec::new();
     if let Some(question) = &step.question {
         texts.push(&question.text);
@@ -99,7 +99,7 @@ fn names(store: &Store, told: &[&Text]) -> BTreeSet<Name> {
     let mut names = BTreeSet::new();
     for span in told.iter().flat_map(|text| &text.spans) {
         let value = &span.text;
-        let is_past = || picture == Picture::Sequence && was_requested(store, frame.events, value);
+        let is_past = || picture == ViewKind::Sequence && was_requested(store, frame.events, value);
         if span.style != SpanStyle::Plain && (exists(frame, value) || is_past()) {
             names.insert(Name::Value(value.clone()));
         }
@@ -115,7 +115,7 @@ fn names(store: &Store, told: &[&Text]) -> BTreeSet<Name> {
     let is_shown_term = |term: &u64| {
         let mut entries = nodes().flat_map(|node| node.log.iter());
         nodes().any(|node| node.role().is_some() && node.term == *term)
-            || picture == Picture::Logs && entries.any(|entry| entry.term() == *term)
+            || picture == ViewKind::Logs && entries.any(|entry| entry.term() == *term)
     };
     let terms = TERM.captures_iter(&whole).map(|found| number(&found[1]));
     names.extend(terms.filter(is_shown_term).map(Name::Term));
@@ -138,7 +138,7 @@ fn names(store: &Store, told: &[&Text]) -> BTreeSet<Name> {
         ("votedFor", "[data-field=votedFor]", true),
     ];
     for (said, selector, is_defined) in variables {
-        if picture == Picture::Logs && is_defined && whole.contains(said) {
+        if picture == ViewKind::Logs && is_defined && whole.contains(said) {
             names.insert(Name::Variable(selector));
         }
     }
@@ -201,13 +201,13 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
         let mut errors: Vec<_> = lacking
             .map(|name| format!("{name:?} is not in the picture"))
             .collect();
-        if view.picture == Picture::Logs
+        if view.picture == ViewKind::Logs
             && screen.is_projected()
             && !shows(&html, &Name::Variable("[data-field=commitIndex]"))
         {
             errors.push("commitIndex is not on the projector".to_owned());
         }
-        if view.picture == Picture::Cluster && drawn.contains("data-index") {
+        if view.picture == ViewKind::Cluster && drawn.contains("data-index") {
             // One node's view has only that node's log.
             let mut frame = view.frame.clone();
             frame
@@ -219,7 +219,7 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
         }
         // Names change what is folded, so the picture is held to the nodes once more.
         if place == turn % (SCREENS.len() + SMALL_SCREENS.len())
-            && view.picture != Picture::Sequence
+            && view.picture != ViewKind::Sequence
             && !screen.names_only
         {
             errors.extend(store.query(|session| marks::check(&drawn, &view, session.run())));
@@ -237,10 +237,10 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
 fn each_pause_of_each_lesson_shows_what_its_text_names() {
     let mut wrong = Vec::new();
     let mut kinds = Vec::new();
-    for lesson in built_in_scenes() {
-        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.lesson.clone().expect("it is open");
-        for pause in 0..scene.pauses.len() {
+    for lesson in built_in_lessons() {
+        let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
+        let shown = store.view().throttled.lesson.clone().expect("it is open");
+        for pause in 0..shown.pauses.len() {
             store.show_still_pause(pause);
             let view = store.view();
             let named = names(
@@ -289,7 +289,7 @@ fn wording_changes_the_picture_only_in_a_lesson_that_declares_nothing() {
         let source = format!(
             "---\ntitle: Empty\n---\n\n## Empty\n\n{text}\n\n```console\n{line}\nuntil leader and quiet\nexpect leader\n```\n"
         );
-        static_html::html(&Store::still_lesson(SceneSource::Text(source)), SCREENS[0])
+        static_html::html(&Store::still_lesson(LessonSource::Text(source)), SCREENS[0])
     };
     let mention = "Each catalog is empty.";
     let silence = "Nothing is stored.";

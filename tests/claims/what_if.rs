@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_logs::{Cell, Fate, Possibility, Survival, Table, Verdict};
 use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
@@ -305,13 +305,13 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
             };
             let lesson = example_lesson(answered, asked, &example);
             println!("{lesson}");
-            let store = Store::still_lesson(SceneSource::Text(lesson));
+            let store = Store::still_lesson(LessonSource::Text(lesson));
             let pauses = store
                 .view()
                 .throttled
                 .lesson
                 .as_ref()
-                .map_or(0, |scene| scene.pauses.len());
+                .map_or(0, |lesson| lesson.pauses.len());
             store.show_still_pause(pauses - 1);
             let view = store.view();
             let logs = view.frame.nodes.iter().map(|node| {
@@ -346,7 +346,7 @@ fn a_vote_has_one_right_answer_among_different_ones() {
         }
         let lesson = vote_lesson(answered, &topics);
         println!("{lesson}");
-        let view = Store::still_lesson(SceneSource::Text(lesson)).view();
+        let view = Store::still_lesson(LessonSource::Text(lesson)).view();
         let steps = &view
             .throttled
             .lesson
@@ -409,7 +409,7 @@ fn real_nodes_play_the_repairs_that_the_panel_tells() {
     );
     for is_fast in [false, true] {
         let lesson = repair_lesson(&draft.answered, is_fast).expect("n1 leads");
-        let store = Store::still_lesson(SceneSource::Text(lesson));
+        let store = Store::still_lesson(LessonSource::Text(lesson));
         store.show_still_pause(2);
         let frame = &store.view().frame;
         assert_eq!(frame.raft_settings().fast_back_up(), is_fast);

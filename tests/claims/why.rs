@@ -2,8 +2,8 @@
 //! themselves.
 
 use glassraft_base::NodeId;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::questions::WhatIf;
-use glassraft_lessons::scene::SceneSource;
 use glassraft_lessons::task::TaskSource;
 use glassraft_reasons::{Question, questions};
 use glassraft_world::SystemKind;
@@ -125,7 +125,7 @@ fn no_answer_is_given_in_a_task_an_open_question_or_the_view_of_one_node() {
     let task = Store::still_task(TaskSource::built_in("two-crashes").unwrap());
     assert!(!is_answered(&task, Question::Leader));
 
-    let lesson = Store::still_lesson(SceneSource::built_in("minority-cannot-write").unwrap());
+    let lesson = Store::still_lesson(LessonSource::built_in("minority-cannot-write").unwrap());
     let pauses = lesson
         .view()
         .throttled

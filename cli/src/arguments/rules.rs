@@ -3,7 +3,7 @@
 use anyhow::{Context as _, bail, ensure};
 use clap::{Arg, ArgMatches};
 use glassraft_base::{BrokenRule, BrokenRules};
-use glassraft_lessons::harm::{Harm, Searched, conditions};
+use glassraft_lessons::harm::{ChangeVerdict, Searched, conditions};
 use glassraft_raft::RuleChanges;
 use glassraft_world::SystemKind;
 use glassraft_world::orders::RuleChange;
@@ -141,7 +141,7 @@ fn verdict(change: RuleChange) -> String {
         Searched::of(change).map(|searched| searched.sentences(|number| number.to_string()));
     let sentences = [conditions(change), safety.unwrap_or_default()].concat();
     let details = Vec::from_iter(sentences.iter().map(ToString::to_string)).join(" ");
-    let harm = Harm::of(change);
+    let harm = ChangeVerdict::of(change);
     if details.is_empty() {
         format!("{harm}\n")
     } else {
@@ -151,7 +151,7 @@ fn verdict(change: RuleChange) -> String {
 
 /// The verdict on a change, and its reports.
 fn reports(change: RuleChange) -> String {
-    let mut parts = vec![Harm::of(change).to_string()];
+    let mut parts = vec![ChangeVerdict::of(change).to_string()];
     parts.extend(
         change
             .reports()

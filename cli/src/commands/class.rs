@@ -7,7 +7,7 @@ use anyhow::{Context as _, bail};
 use axum::Router;
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_lessons::lecture::{LectureSource, is_lecture};
-use glassraft_lessons::scene::{Scene, SceneSource};
+use glassraft_lessons::lesson::{Lesson, LessonSource};
 
 use crate::arguments::{number, option, parsed, subcommand, value};
 use crate::built_in::Names;
@@ -31,7 +31,7 @@ pub(crate) fn command() -> Command {
     let summary = "Present a lesson or lecture while the class votes by phone";
     subcommand("class", summary, DESCRIPTION)
         .args([
-            Arg::new("scene")
+            Arg::new("lesson")
                 .value_name("LESSON")
                 .value_hint(ValueHint::AnyPath)
                 .help(format!(
@@ -65,13 +65,13 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     if list_option::is_wanted(matches)? {
         return list_option::print(&Names::PRESENTED.items()?, matches);
     }
-    let scene: Option<String> = value(matches, "scene");
+    let lesson: Option<String> = value(matches, "lesson");
     let listen = Listen {
         ip: value(matches, "listen").unwrap_or(Listen::default().ip),
         port: value(matches, "port"),
     };
     let opens = !matches.get_flag("no-open");
-    let fragment = fragment(scene.as_deref().unwrap_or(DEFAULT_LESSON))?;
+    let fragment = fragment(lesson.as_deref().unwrap_or(DEFAULT_LESSON))?;
     server::run(async move || {
         let class = Class::new(listen);
         voting::admit_phones(&class)?;
@@ -86,31 +86,31 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 }
 
 /// The end of the address that opens a lesson or a lecture: a built-in one, or that of a file.
-fn fragment(scene: &str) -> anyhow::Result<String> {
+fn fragment(lesson: &str) -> anyhow::Result<String> {
     let too_long = || {
-        format!("{scene} is too long to fit in a URL; open the file from within the app instead")
+        format!("{lesson} is too long to fit in a URL; open the file from within the app instead")
     };
-    if let Some(lecture) = LectureSource::built_in(scene) {
+    if let Some(lecture) = LectureSource::built_in(lesson) {
         return lecture.to_fragment().with_context(too_long);
     }
-    let source = match SceneSource::built_in(scene) {
+    let source = match LessonSource::built_in(lesson) {
         Some(source) => source,
         None => {
-            let file = input::read_file(scene.as_ref());
-            SceneSource::Text(
-                file.map_err(|error| Names::PRESENTED.explain(scene.as_ref(), error))?
+            let file = input::read_file(lesson.as_ref());
+            LessonSource::Text(
+                file.map_err(|error| Names::PRESENTED.explain(lesson.as_ref(), error))?
                     .1,
             )
         }
     };
     if is_lecture(source.text()) {
-        let (_, whole) = lecture_file::checked(scene.as_ref(), source.text())?;
+        let (_, whole) = lecture_file::checked(lesson.as_ref(), source.text())?;
         return LectureSource::Text(whole)
             .to_fragment()
             .with_context(too_long);
     }
-    if let Err(error) = Scene::parse(source.text()) {
-        bail!("{scene}: {error}");
+    if let Err(error) = Lesson::parse(source.text()) {
+        bail!("{lesson}: {error}");
     }
     source.to_fragment().with_context(too_long)
 }

@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering;
 use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use glassraft_lessons::lecture::{LectureSource, is_lecture};
-use glassraft_lessons::scene::{
-    PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
+use glassraft_lessons::lesson::{
+    Lesson, LessonError, LessonPlayer, PlayedPart, PlayedStep, built_in_lessons, exercises,
 };
 use glassraft_maelstrom::figures::Figure;
 use glassraft_run::check::without_events;
@@ -65,7 +65,7 @@ pub(crate) fn command() -> Command {
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read.
-pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+pub(crate) fn lesson(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     if list_option::is_wanted(matches)? {
         return if wants_json(matches) {
             list_option::print(&Names::PLAYED.items()?, matches)
@@ -97,10 +97,10 @@ fn print_names() -> anyhow::Result<ExitCode> {
     let mut output = Output::new();
     let for_program = Some(SystemKind::Maelstrom);
     let exercises = exercises().map(|exercise| (exercise, for_program));
-    let built_in = built_in_scenes().map(|scene| (scene, None));
-    for (scene, system) in built_in.chain(exercises) {
-        let parsed = Scene::parse_on(scene.source, system).context(scene.name)?;
-        let name = scene.name;
+    let built_in = built_in_lessons().map(|lesson| (lesson, None));
+    for (lesson, system) in built_in.chain(exercises) {
+        let parsed = Lesson::parse_on(lesson.source, system).context(lesson.name)?;
+        let name = lesson.name;
         let minutes = parsed.minutes();
         let title = parsed.title();
         writeln!(output, "{name:32} {minutes:2} min  {title}");
@@ -126,15 +126,15 @@ fn play(
         lecture_file::print_outline(&lecture, output)?;
         return Ok(true);
     }
-    let scene = Scene::parse(&source).with_context(|| file.to_owned())?;
-    writeln!(output, "{file}: {}", scene.title());
+    let lesson = Lesson::parse(&source).with_context(|| file.to_owned())?;
+    writeln!(output, "{file}: {}", lesson.title());
     let mut all_hold = true;
-    for system in scene.system_kinds() {
-        if scene.system_kinds().len() > 1 {
+    for system in lesson.systems() {
+        if lesson.systems().len() > 1 {
             writeln!(output, "  {}", system.name());
         }
         let mut variant =
-            Scene::parse_on(&source, Some(*system)).with_context(|| file.to_owned())?;
+            Lesson::parse_on(&source, Some(*system)).with_context(|| file.to_owned())?;
         if let Some(seed) = seed {
             variant = variant.with_seed(seed);
         }
@@ -145,9 +145,9 @@ fn play(
 
 /// The text of a built-in lesson, or of a file.
 fn read_lesson(file: &str, expected: Names) -> anyhow::Result<String> {
-    let mut built_in = built_in_scenes().chain(exercises());
-    Ok(match built_in.find(|scene| scene.name == file) {
-        Some(scene) => scene.source.to_owned(),
+    let mut built_in = built_in_lessons().chain(exercises());
+    Ok(match built_in.find(|lesson| lesson.name == file) {
+        Some(lesson) => lesson.source.to_owned(),
         None => {
             input::read_file(file.as_ref())
                 .map_err(|error| expected.explain(file.as_ref(), error))?
@@ -159,11 +159,11 @@ fn read_lesson(file: &str, expected: Names) -> anyhow::Result<String> {
 /// Returns whether every claim holds.
 fn play_once(
     file: &str,
-    scene: Scene,
+    lesson: Lesson,
     with_text: bool,
     output: &mut Output,
 ) -> anyhow::Result<bool> {
-    let mut player = ScenePlayer::new(scene).with_context(|| file.to_owned())?;
+    let mut player = LessonPlayer::new(lesson).with_context(|| file.to_owned())?;
     let result = player.advance(|| false);
     print_steps(&player, 0, result.is_err(), with_text, output);
     Ok(print_end(player, &result, with_text, output))
@@ -182,17 +182,17 @@ fn play_programs(
     let interrupted = interrupt::flag()?;
     let mut worst = Status::Success;
     for file in files {
-        let mut scene = Scene::parse_on(
+        let mut lesson = Lesson::parse_on(
             &read_lesson(file, Names::EXERCISES)?,
             Some(SystemKind::Maelstrom),
         )
         .with_context(|| no_lesson(typed, file))?;
         if let Some(seed) = seed {
-            scene = scene.with_seed(seed);
+            lesson = lesson.with_seed(seed);
         }
-        writeln!(output, "{file}: {}", scene.title());
-        let counts_from_zero = scene.counts_from_zero;
-        let mut player = ProgramPlayer::new(scene, &command, Processes::default())?;
+        writeln!(output, "{file}: {}", lesson.title());
+        let counts_from_zero = lesson.counts_from_zero;
+        let mut player = ProgramPlayer::new(lesson, &command, Processes::default())?;
         let mut printed = 0;
         let result = loop {
             let result = player.advance();
@@ -220,7 +220,7 @@ fn play_programs(
 /// Prints how a lesson with programs has ended. Returns why they have not passed, if they have not.
 fn print_verdict(
     player: ProgramPlayer,
-    result: &Result<bool, SceneError>,
+    result: &Result<bool, LessonError>,
     (with_text, counts_from_zero): (bool, bool),
     output: &mut Output,
 ) -> Option<Failure> {
@@ -257,7 +257,7 @@ fn print_verdict(
             .as_ref()
             .err()
             .map(|error| error.reason.replace('\n', "; ")));
-        print_end(player.into_scene(), result, with_text, output);
+        print_end(player.into_lesson(), result, with_text, output);
     }
     for line in evidence.into_iter().chain(counted) {
         writeln!(output, "      {line}");
@@ -287,7 +287,7 @@ fn print_verdict(
 }
 
 /// The figures of a test that has ended.
-fn figures(player: &ScenePlayer) -> Option<String> {
+fn figures(player: &LessonPlayer) -> Option<String> {
     let all = &player.observer().programs()?.figures;
     if !all.is_finished {
         return None;
@@ -311,7 +311,7 @@ fn figures(player: &ScenePlayer) -> Option<String> {
 
 /// Prints the steps that have ended, without the first ones. Returns how many are printed now.
 fn print_steps(
-    player: &ScenePlayer,
+    player: &LessonPlayer,
     printed: usize,
     has_failed: bool,
     with_text: bool,
@@ -336,8 +336,8 @@ fn print_steps(
 
 /// Prints why a lesson has failed, or what to remember. Returns whether every claim holds.
 fn print_end(
-    player: ScenePlayer,
-    result: &Result<bool, SceneError>,
+    player: LessonPlayer,
+    result: &Result<bool, LessonError>,
     with_text: bool,
     output: &mut Output,
 ) -> bool {

@@ -14,7 +14,7 @@ use glassraft_base::BrokenRule;
 use glassraft_base::stdio::decode_text;
 use glassraft_diagnosis::is_trace;
 use glassraft_lessons::lecture::{LectureSource, is_lecture};
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Recording;
 use glassraft_share::link;
@@ -217,10 +217,10 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
 
 /// Whether the lesson, task, lecture, rule change, assignment or place of a fragment exists; `None` if it names none.
 fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
-    let scene = SceneSource::from_fragment(link::split_moment(fragment).0);
+    let lesson = LessonSource::from_fragment(link::split_moment(fragment).0);
     let task = || Some(TaskSource::from_fragment(fragment)?.map(drop));
     let lecture = || Some(LectureSource::from_fragment(fragment)?.map(drop));
-    scene
+    lesson
         .map(|found| found.map(drop))
         .or_else(task)
         .or_else(lecture)

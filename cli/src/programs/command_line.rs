@@ -69,8 +69,8 @@ pub(crate) fn quoted(path: &str) -> String {
 /// What precedes the reason why a file is not a lesson. Without quotes, a part of the command is taken for the file.
 pub(crate) fn no_lesson(command: &str, file: &str) -> String {
     // A built-in lesson is not a file.
-    let is_scene = file.ends_with(".md") || !Path::new(file).exists();
-    if command.contains(' ') || is_scene {
+    let is_lesson = file.ends_with(".md") || !Path::new(file).exists();
+    if command.contains(' ') || is_lesson {
         file.to_owned()
     } else {
         format!(

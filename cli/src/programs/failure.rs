@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use glassraft_base::{Micros, shorten};
-use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_maelstrom::figures::{Figure, Rating};
 use glassraft_maelstrom::{ENDED, RECOVERY_US};
 use glassraft_run::check::without_events;
@@ -156,7 +156,7 @@ impl ProgramPlayer {
     }
 
     /// What it means that a console line of the lesson has just failed.
-    pub(crate) fn line_failure(&self, error: &SceneError) -> Failure {
+    pub(crate) fn line_failure(&self, error: &LessonError) -> Failure {
         let reason = error.reason.replace('\n', "; ");
         let rating = self.player.failure_rating();
         let explains = |found: &Failure| found.is_certain || rating == Some(Rating::Uncertain);

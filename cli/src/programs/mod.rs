@@ -22,7 +22,7 @@ use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_lessons::scene::FaultRecorder;
+use glassraft_lessons::lesson::FaultRecorder;
 use glassraft_maelstrom::{ENDED, ReportShortener};
 use glassraft_run::check::{RunObserver, to_explain};
 use glassraft_run::soak::FaultPlan;

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use glassraft_base::{Micros, NodeId};
-use glassraft_lessons::scene::{Scene, SceneError, ScenePlayer};
+use glassraft_lessons::lesson::{Lesson, LessonError, LessonPlayer};
 use glassraft_run::NodeState;
 use glassraft_world::promises::Verdict;
 use glassraft_world::{Action, ActionError, EventId, LinkChange, Setup};
@@ -43,7 +43,7 @@ pub(crate) struct End {
 
 /// A lesson, its run, and the programs on the nodes.
 pub(crate) struct ProgramPlayer {
-    pub(crate) player: ScenePlayer,
+    pub(crate) player: LessonPlayer,
     pub(super) programs: Programs,
     heard: Receiver<Heard>,
     started: Instant,
@@ -74,16 +74,16 @@ impl ProgramPlayer {
     ///
     /// # Errors
     /// The lesson's settings are impossible, or there can be no folder.
-    pub(crate) fn new(scene: Scene, command: &str, processes: Processes) -> anyhow::Result<Self> {
+    pub(crate) fn new(lesson: Lesson, command: &str, processes: Processes) -> anyhow::Result<Self> {
         let folder = tempfile::Builder::new().prefix("glassraft-").tempdir()?;
         let command = ProgramCommand {
             line: command.to_owned(),
             folder: Some(folder.path().to_owned()),
-            counts_from_zero: scene.counts_from_zero,
+            counts_from_zero: lesson.counts_from_zero,
         };
         let (sender, heard) = sync_channel(MAX_WAITING);
         let listener = Arc::new(move |message| sender.send(message).is_ok());
-        let player = ScenePlayer::new(scene)?;
+        let player = LessonPlayer::new(lesson)?;
         let nodes = player.run().frame().nodes.iter();
         Ok(Self {
             unanswered: nodes.map(|node| node.node).collect(),
@@ -108,7 +108,7 @@ impl ProgramPlayer {
     ///
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
-    pub(crate) fn advance(&mut self) -> Result<bool, SceneError> {
+    pub(crate) fn advance(&mut self) -> Result<bool, LessonError> {
         let now = self.elapsed_us();
         let begins = self.unanswered.is_empty() && self.began_at.is_none();
         // The effort of starting the programs must not excuse what they do afterwards, so it gets its own sample.
@@ -160,7 +160,7 @@ impl ProgramPlayer {
     }
 
     /// Ends the programs.
-    pub(crate) fn into_scene(self) -> ScenePlayer {
+    pub(crate) fn into_lesson(self) -> LessonPlayer {
         self.player
     }
 

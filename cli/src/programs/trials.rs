@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use glassraft_base::Micros;
-use glassraft_lessons::scene::Scene;
+use glassraft_lessons::lesson::Lesson;
 use glassraft_run::soak::{FaultPlan, PlannedFault};
 use glassraft_world::SystemKind;
 use glassraft_world::promises::Verdict;
@@ -195,8 +195,8 @@ impl Trials {
     /// # Errors
     /// The test is not a valid lesson, or the program cannot start.
     pub(crate) fn start(&self, seed: u64, source: &str) -> anyhow::Result<ProgramPlayer> {
-        let scene = Scene::parse_on(source, Some(SystemKind::Maelstrom))?.with_seed(seed);
-        ProgramPlayer::new(scene, &self.command, self.processes.clone())
+        let lesson = Lesson::parse_on(source, Some(SystemKind::Maelstrom))?.with_seed(seed);
+        ProgramPlayer::new(lesson, &self.command, self.processes.clone())
     }
 
     /// Plays a test for each seed, several at once, until all are done or `stop` is set.

@@ -142,12 +142,15 @@ impl Room {
             return;
         }
         self.screens += 1;
-        if screen.scene != self.screen.scene {
-            let left = (self.screen.scene.clone(), std::mem::take(&mut self.ballots));
+        if screen.lesson != self.screen.lesson {
+            let left = (
+                self.screen.lesson.clone(),
+                std::mem::take(&mut self.ballots),
+            );
             let returned = self
                 .previous
                 .replace(left)
-                .filter(|(scene, _)| *scene == screen.scene);
+                .filter(|(lesson, _)| *lesson == screen.lesson);
             self.ballots
                 .extend(returned.into_iter().flat_map(|(_, ballots)| ballots));
         }
@@ -386,7 +389,7 @@ mod tests {
 
     fn sent(name: &str, result: Option<PhoneResult>) -> PhoneScreen {
         PhoneScreen {
-            scene: "an election".to_owned(),
+            lesson: "an election".to_owned(),
             texts: titled("Who?"),
             picture: "<svg/>".to_owned(),
             question: Some(PhoneQuestion {

@@ -6,7 +6,7 @@ use glassraft_class_protocol::{PhoneQuestion, PhoneResult, PhoneScreen, PhoneTex
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Screen {
     /// Tells lessons apart. Another lesson begins without votes.
-    pub(super) scene: String,
+    pub(super) lesson: String,
     pub(super) question: Option<PhoneQuestion>,
     pub(super) own: Content,
     translations: Vec<Content>,
@@ -33,7 +33,7 @@ impl From<PhoneScreen> for Screen {
             result: translation.result,
         });
         Self {
-            scene: sent.scene,
+            lesson: sent.lesson,
             question: sent.question,
             own: Content {
                 language: None,

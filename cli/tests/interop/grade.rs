@@ -127,10 +127,10 @@ fn each_typical_mistake_is_named() {
 #[test]
 fn a_broadcast_with_too_many_messages_fails() {
     let folder = tempfile::tempdir().expect("there is a place for it");
-    let scene = include_str!("../../../docs/exercises/challenge-3e.md")
+    let lesson = include_str!("../../../docs/exercises/challenge-3e.md")
         .replace("sleep 20", "sleep 3")
         .replace("1ms..500ms", "2s..3s");
-    fs::write(folder.path().join("3e.md"), scene).expect("the folder can be written to");
+    fs::write(folder.path().join("3e.md"), lesson).expect("the folder can be written to");
     write(folder.path(), "py.tells-all/run.sh", RUN);
     let grades = grade_folder(
         folder.path(),
@@ -269,12 +269,12 @@ fn a_failure_is_uncertain_only_if_a_busy_computer_explains_all_of_it() {
             "max-latency < 300ms and messages-per-operation < 0.01",
         ),
     ] {
-        let scene = format!(
+        let lesson = format!(
             "---\ntitle: Late numbers\nsystem: your program\nnodes: 2\n---\n\n## The test\n\n```console\n\
              clients 2 workload broadcast think 50ms..100ms\nsleep 3\nclients finish\nuntil finished\n\
              expect {condition}\n```\n"
         );
-        fs::write(folder.path().join(format!("{name}.md")), scene)
+        fs::write(folder.path().join(format!("{name}.md")), lesson)
             .expect("the folder can be written to");
     }
     let grades = grade_folder(folder.path(), "--exercises late.md,costly.md", &[]);

@@ -1,4 +1,4 @@
-//! Exercises and random faults for a program of one's own: `scene --program` and `soak --program`.
+//! Exercises and random faults for a program of one's own: `lesson --program` and `soak --program`.
 
 use std::{fs, thread};
 
@@ -16,8 +16,8 @@ fn program(arguments: &str) -> String {
 }
 
 /// Plays lessons with a program. Returns the exit status, and what was printed.
-fn play(command: &str, scenes: &[&str]) -> (Option<i32>, String) {
-    let arguments = [&["lesson", "--program", command], scenes].concat();
+fn play(command: &str, lessons: &[&str]) -> (Option<i32>, String) {
+    let arguments = [&["lesson", "--program", command], lessons].concat();
     let output = output(&arguments, b"");
     let printed = text(&output.stdout) + &text(&output.stderr);
     (output.status.code(), printed)
@@ -81,7 +81,7 @@ fn an_exercise_names_the_mistake() {
 }
 
 #[test]
-fn a_program_and_a_scene_have_to_fit() {
+fn a_program_and_a_lesson_have_to_fit() {
     let (status, printed) = play(&program("gossip.py"), &["an-election"]);
     assert_eq!(status, Some(2), "{printed}");
     assert!(printed.contains("system: your program"), "{printed}");

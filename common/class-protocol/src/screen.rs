@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PhoneScreen<Tag = String> {
     /// Tells lessons apart, in any language.
-    pub scene: String,
+    pub lesson: String,
     pub texts: PhoneTexts<Tag>,
     /// The view as an SVG file; empty for none.
     pub picture: String,

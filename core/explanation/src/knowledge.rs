@@ -276,7 +276,7 @@ impl NodeObserver {
     }
 
     fn observe_own(&mut self, trace: &Trace, id: EventId, event: &Event) {
-        let fact = Fact::of(trace.system_kind(), event, &self.frame);
+        let fact = Fact::of(trace.system(), event, &self.frame);
         if matches!(fact, Fact::Crashed { .. }) {
             self.contacts
                 .values_mut()

@@ -4,7 +4,7 @@
 mod other_screens;
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_lessons::scene::{BuiltInScene, Scene, built_in_scenes};
+use glassraft_lessons::lesson::{BuiltInLesson, Lesson, built_in_lessons};
 use glassraft_sample::{is_full, report, seed, shuffled};
 use glassraft_webdriver::View;
 use serde_json::{Value, json};
@@ -68,7 +68,7 @@ fn with_walked_page(test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Resul
 
 fn measure(
     page: &Page,
-    lessons: &[&BuiltInScene],
+    lessons: &[&BuiltInLesson],
     window: View,
     is_presenting: bool,
 ) -> Result<Findings> {
@@ -82,11 +82,11 @@ fn measure(
     };
     let mut findings = Findings::default();
     for built_in in lessons {
-        let scene = Scene::parse(built_in.source).map_err(anyhow::Error::msg)?;
+        let parsed = Lesson::parse(built_in.source).map_err(anyhow::Error::msg)?;
         let lesson = json!({
             "name": built_in.name,
-            "pauses": scene.step_count() + scene.steps_with_question().count(),
-            "isTable": scene.system_kinds().len() > 1,
+            "pauses": parsed.step_count() + parsed.steps_with_question().count(),
+            "isTable": parsed.systems().len() > 1,
         });
         let arguments = [lesson, json!(suffix), json!(min_font_px)];
         let mut screens = Value::Null;
@@ -104,7 +104,7 @@ fn measure(
 }
 
 fn check_lesson(name: &str, window: View, is_presenting: bool) -> Result<()> {
-    let lesson = built_in_scenes().find(|it| it.name == name);
+    let lesson = built_in_lessons().find(|it| it.name == name);
     with_walked_page(&format!("legibility-{name}"), |page| {
         let lessons = [lesson.context("the lesson")?];
         let findings = measure(page, &lessons, window, is_presenting)?;
@@ -156,7 +156,7 @@ fn a_condensed_text_is_measured_as_it_is_drawn() -> Result<()> {
 #[test]
 fn a_text_that_is_condensed_too_far_is_found() -> Result<()> {
     with_walked_page("legibility-condensed", |page| {
-        let lesson = built_in_scenes().find(|lesson| lesson.name == "a-node-joins");
+        let lesson = built_in_lessons().find(|lesson| lesson.name == "a-node-joins");
         plant(
             page,
             ".client .detail[textLength] { letter-spacing: 0.3em }",
@@ -180,7 +180,7 @@ fn a_scaled_table_of_systems_can_be_read_on_a_projector() -> Result<()> {
 /// The sample deals the lessons out to the windows, so that each window gets different ones.
 #[test]
 fn sweep_every_text_of_a_lesson_can_be_read() -> Result<()> {
-    let all = shuffled(built_in_scenes());
+    let all = shuffled(built_in_lessons());
     let seed = seed();
     let count = if is_full() {
         all.len()
@@ -245,7 +245,7 @@ fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
             format!(".app:has([data-pause='{pause}']):has([data-picture={view}]) {rule}")
         });
         plant(page, &rules.concat())?;
-        let lesson = built_in_scenes().find(|lesson| lesson.name == "an-election");
+        let lesson = built_in_lessons().find(|lesson| lesson.name == "an-election");
         let mut faults = measure(page, lesson.as_slice(), WINDOWS[0], false)?.faults;
         for (pause, view, rule, says) in planted {
             let address = format!("&pause={pause}&picture={view}:");

@@ -48,7 +48,7 @@ const SHOWN: &str = "(() => {
         title: document.querySelector('.head .subtitle strong')?.textContent,
         event: named('event')?.dataset.event,
         nodes: [...document.querySelectorAll('[data-testid^=node-][data-role]')].map(node => ({ ...node.dataset })),
-        lesson: named('scene') && [named('scene').dataset.pause, named('scene').dataset.left],
+        lesson: named('lesson') && [named('lesson').dataset.pause, named('lesson').dataset.left],
         slide: document.querySelector('main[data-part]')?.dataset.part,
         page: named('event') ? null : document.querySelector('main')?.innerText,
     });
@@ -152,7 +152,7 @@ fn leave_presenter_mode(page: &Page) -> Result<()> {
 
 /// Lets a lesson arrive at its pause, and pauses any other run.
 fn come_to_rest(page: &Page) -> Result<()> {
-    let lesson = "document.querySelector('[data-testid=scene]')?.dataset";
+    let lesson = "document.querySelector('[data-testid=lesson]')?.dataset";
     page.wait_for(
         "the lesson's pause",
         &format!("{lesson}?.arrived !== 'false' || {lesson}.left === 'true'"),

@@ -21,7 +21,7 @@ mod status;
 mod tokens;
 mod wires;
 
-use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_run::Run;
 use scraper::{Html, Selector};
 
@@ -61,8 +61,8 @@ pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     rendered.read("header");
     let checks: &[Check] = match view.picture {
         _ if view.seen_by().is_some() => &[known::check],
-        Picture::Roles => &[tokens::check],
-        Picture::Logs => OF_LOGS_VIEW,
+        ViewKind::Roles => &[tokens::check],
+        ViewKind::Logs => OF_LOGS_VIEW,
         _ => CHECKS,
     };
     let results = checks.iter().map(|check| check(&rendered));
@@ -76,18 +76,18 @@ pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     wrong
 }
 
-/// The links to scenes that open none.
+/// The links to lessons that open none.
 fn broken_links(html: &Html) -> Vec<String> {
     let links = Selector::parse("a").expect("the selector is valid");
     let addresses = html.select(&links).filter_map(|link| link.attr("href"));
     let is_broken = |address: &&str| {
-        let scene = address
+        let lesson = address
             .strip_prefix('#')
-            .and_then(SceneSource::from_fragment);
-        !matches!(scene, Some(Ok(_)))
+            .and_then(LessonSource::from_fragment);
+        !matches!(lesson, Some(Ok(_)))
     };
     let broken = addresses.filter(is_broken);
     broken
-        .map(|address| format!("no scene at {address}"))
+        .map(|address| format!("no lesson at {address}"))
         .collect()
 }

@@ -40,7 +40,7 @@ fn check_shape(
     node: &NodeFrame,
 ) -> Result<(), String> {
     let lesson = rendered.view.throttled.lesson.as_ref();
-    let focus = lesson.and_then(|scene| scene.focus.as_ref()?.get(scene.current));
+    let focus = lesson.and_then(|lesson| lesson.focus.as_ref()?.get(lesson.current));
     let frame = rendered.frame;
     let role = if focus.is_none_or(|named| !named.hides_roles) {
         node.role()

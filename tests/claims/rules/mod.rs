@@ -28,10 +28,10 @@ mod values;
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::BrokenRule;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_explanation::stop::Highlight;
 use glassraft_lessons::harm::Comparison;
-use glassraft_lessons::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, ViewKind, built_in_lessons};
 use glassraft_raft::RuleChanges;
 use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_sample::sample_with;
@@ -376,11 +376,11 @@ fn each_step_of_a_node_with_a_changed_rule_is_explained() {
 #[test]
 fn each_step_of_each_lesson_is_explained() {
     let mut verdicts = Verdicts::default();
-    for lesson in built_in_scenes() {
-        let parsed = Scene::parse(lesson.source).expect("the lesson is valid");
-        for system in parsed.system_kinds().iter().filter(|it| it.has_raft_log()) {
-            let scene = Scene::parse_on(lesson.source, Some(*system));
-            let mut player = ScenePlayer::new(scene.expect("the lesson is valid"))
+    for lesson in built_in_lessons() {
+        let parsed = Lesson::parse(lesson.source).expect("the lesson is valid");
+        for system in parsed.systems().iter().filter(|it| it.has_raft_log()) {
+            let on_system = Lesson::parse_on(lesson.source, Some(*system));
+            let mut player = LessonPlayer::new(on_system.expect("the lesson is valid"))
                 .expect("the lesson has a valid setup");
             while !player.advance(|| true).expect("the lesson holds") {}
             for run in player.into_runs().0 {
@@ -403,7 +403,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         .filter_map(|id| Some(run.trace().raft_step_ending(EventId(id))?.end))
         .collect();
     let store = Store::still(run);
-    store.show_as(Picture::Logs);
+    store.show_as(ViewKind::Logs);
     let told_at = |events: u64| {
         store.show_still(events);
         let view = store.view();
@@ -439,7 +439,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
     let sentences = store.sentences();
     let actions = sentences
         .iter()
-        .filter(|(_, it)| matches!(it, Sentence::Acted { .. }));
+        .filter(|(_, it)| matches!(it, Caption::Acted { .. }));
     let told: Vec<bool> = actions
         .take(20)
         .filter_map(|(id, _)| Some(told_at(id.0 + 1)?.0))

@@ -10,7 +10,7 @@ mod lanes;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use glassraft_lessons::scene::{BuiltInScene, Picture, Scene, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{BuiltInLesson, Lesson, LessonSource, ViewKind, built_in_lessons};
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Run, TraceLimits};
 use glassraft_world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
@@ -48,7 +48,7 @@ fn check_run(run: Run, name: &str) -> BTreeSet<String> {
     let first = run.trace().dropped();
     let end = run.trace().len();
     let store = Store::still(run);
-    store.show_as(Picture::Sequence);
+    store.show_as(ViewKind::Sequence);
     let looks = (1..=LOOKS).zip(SCREENS.into_iter().cycle());
     looks
         .flat_map(|(look, screen)| {
@@ -143,22 +143,22 @@ fn a_run_that_has_forgotten_its_beginning_is_drawn() {
 fn diagrams_of_lessons_show_what_they_are_about() {
     let mut pictures = 0;
     let mut wrong = Vec::new();
-    let chooses = |lesson: &&BuiltInScene| {
-        let scene = Scene::parse(lesson.source).expect("the lesson is valid");
-        scene.pictures().contains(&Some(Picture::Sequence))
+    let chooses = |lesson: &&BuiltInLesson| {
+        let shown = Lesson::parse(lesson.source).expect("the lesson is valid");
+        shown.pictures().contains(&Some(ViewKind::Sequence))
     };
-    for lesson in built_in_scenes().filter(chooses) {
-        let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.lesson.clone().expect("it is open");
-        for (place, pause) in scene.pauses.iter().enumerate() {
+    for lesson in built_in_lessons().filter(chooses) {
+        let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
+        let shown = store.view().throttled.lesson.clone().expect("it is open");
+        for (place, pause) in shown.pauses.iter().enumerate() {
             store.show_still_pause(place);
-            if store.view().picture != Picture::Sequence {
+            if store.view().picture != ViewKind::Sequence {
                 continue;
             }
-            let previous = scene.pauses[..place]
+            let previous = shown.pauses[..place]
                 .last()
                 .filter(|of| of.run == pause.run);
-            let since = previous.map_or(scene.played.start_of(pause.run), |of| of.position);
+            let since = previous.map_or(shown.played.start_of(pause.run), |of| of.position);
             for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
                 let name = format!("{}, pause {}", lesson.name, place + 1);
                 check(&store, screen, &name);

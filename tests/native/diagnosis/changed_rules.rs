@@ -1,7 +1,7 @@
 //! The shortest run of each change that violates a property is diagnosed at the right step, or is a listed exception.
 
 use glassraft_diagnosis::Verdict;
-use glassraft_lessons::harm::{Harm, Script};
+use glassraft_lessons::harm::{ChangeVerdict, Script};
 use glassraft_run::Run;
 use glassraft_world::orders::RuleChange;
 use glassraft_world::{EventId, EventKind, NodeEvent};
@@ -17,7 +17,7 @@ const EXPECTED: &str = include_str!("changed_rules.txt");
 
 fn unsafe_changes() -> impl Iterator<Item = RuleChange> {
     let all = RuleChange::ALL.iter().copied();
-    all.filter(|change| matches!(Harm::of(*change), Harm::Safety(_)))
+    all.filter(|change| matches!(ChangeVerdict::of(*change), ChangeVerdict::Safety(_)))
 }
 
 fn shortest(change: RuleChange) -> Script {

@@ -10,8 +10,8 @@ use std::ops::Range;
 
 use glassraft_base::Role;
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::harm::{Harm, Script};
-use glassraft_lessons::scene::{Beat, Story};
+use glassraft_lessons::harm::{ChangeVerdict, Script};
+use glassraft_lessons::lesson::{Beat, ExampleScript};
 use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_run::Run;
 use glassraft_world::orders::{Order, RuleChange, Setting};
@@ -59,7 +59,7 @@ impl Played {
             };
             played.play(&format!("{step}{wait}"));
         }
-        if let Harm::Safety(promise) = Harm::of(change) {
+        if let ChangeVerdict::Safety(promise) = ChangeVerdict::of(change) {
             played.has_done_harm = !played.console.observer().verdict(promise).is_held();
         }
         played.play(&sequel(played.run()));
@@ -131,6 +131,6 @@ fn history(table: &Table) -> String {
     let Possibility::Yes(history) = answers.possible() else {
         panic!("Raft cannot reach {table}");
     };
-    let story = Story::of(history.example());
+    let story = ExampleScript::of(history.example());
     story.beats().iter().map(Beat::lines).collect()
 }

@@ -2,8 +2,8 @@
 
 use glassraft_base::etcd_api::{DeleteRangeRequest, Request, RequestOp, TargetUnion, TxnRequest};
 use glassraft_base::kubernetes::{self, Head, Writer};
-use glassraft_explanation::narration::{Narrator, Sentence, Subject, recent_keys};
-use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
+use glassraft_explanation::narration::{Caption, Narrator, Subject, recent_keys};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, built_in_lessons};
 use glassraft_run::StepKind;
 use glassraft_tests::objects::{self, DEPLOYMENT, value};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, printed, put};
@@ -148,7 +148,7 @@ fn the_console_reads_objects() {
     assert!(shown.contains("\n  replicas: 5\n"), "{shown}");
 }
 
-/// The scene about Kubernetes writes its keys by hand. Without a real Kubernetes, that is what a user does.
+/// The lesson about Kubernetes writes its keys by hand. Without a real Kubernetes, that is what a user does.
 #[test]
 fn keys_below_the_registry_are_news_without_kubernetes() {
     let mut lab = Lab::with_leader(3, 1);
@@ -157,7 +157,7 @@ fn keys_below_the_registry_are_news_without_kubernetes() {
         lab.succeed(n(1), get("/registry/pods/default/web-1"));
     });
     let is_read =
-        |sentence: &&Sentence| matches!(sentence, Sentence::Responded { read: Some(_), .. });
+        |sentence: &&Caption| matches!(sentence, Caption::Responded { read: Some(_), .. });
     assert_eq!(told.iter().filter(is_read).count(), 1);
     assert_eq!(
         recent_keys(lab.run.frame(), 1),
@@ -182,7 +182,7 @@ fn the_second_of_two_changes_is_a_conflict() {
         lab.run_for(1_000_000);
     });
     let conflicts = told.iter().filter_map(|sentence| match sentence {
-        Sentence::Conflict { object, .. } => Some((fact(&object.value), object.revision)),
+        Caption::Conflict { object, .. } => Some((fact(&object.value), object.revision)),
         _ => None,
     });
     let refused = (Some("7 replicas".to_owned()), read);
@@ -209,7 +209,7 @@ fn only_the_objects_of_users_are_news() {
         lab.run_for(1_000_000);
     });
     let applied = told.iter().filter(|sentence| match sentence {
-        Sentence::Applied { subject, .. } => *subject == Subject::Delete(DEPLOYMENT.into()),
+        Caption::Applied { subject, .. } => *subject == Subject::Delete(DEPLOYMENT.into()),
         _ => false,
     });
     assert_eq!(applied.count(), 3);
@@ -225,7 +225,7 @@ fn the_failure_of_an_unknown_request_is_news() {
     }
     lab.request(n(1), objects::create(DEPLOYMENT));
     let told = sentences(&mut lab, |lab| lab.run_for(10_000_000));
-    let is_failure = |sentence: &Sentence| matches!(sentence, Sentence::RequestFailed { .. });
+    let is_failure = |sentence: &Caption| matches!(sentence, Caption::RequestFailed { .. });
     assert!(told.iter().any(is_failure), "{told:?}");
 }
 
@@ -245,10 +245,10 @@ fn what_is_typed_is_news() {
         lab.succeed(n(1), Request::DeleteRange(deletion.clone()));
     });
     let is_read =
-        |sentence: &&Sentence| matches!(sentence, Sentence::Responded { read: Some(_), .. });
+        |sentence: &&Caption| matches!(sentence, Caption::Responded { read: Some(_), .. });
     assert_eq!(told.iter().filter(is_read).count(), 1);
-    let is_deletion = |sentence: &Sentence| match sentence {
-        Sentence::Committed { subject, .. } => {
+    let is_deletion = |sentence: &Caption| match sentence {
+        Caption::Committed { subject, .. } => {
             *subject == Subject::Delete("/registry/deployments/".into())
         }
         _ => false,
@@ -400,7 +400,7 @@ fn send(lab: &mut Lab, request: Request) {
 }
 
 /// What the narrator tells while `act` runs.
-fn sentences(lab: &mut Lab, act: impl FnOnce(&mut Lab)) -> Vec<Sentence> {
+fn sentences(lab: &mut Lab, act: impl FnOnce(&mut Lab)) -> Vec<Caption> {
     let first = lab.run.trace().len();
     let mut frame = lab.run.frame().clone();
     act(lab);
@@ -489,9 +489,9 @@ fn shape(txn: &TxnRequest) -> impl PartialEq + std::fmt::Debug + use<> {
     (compares, kinds(&txn.success), kinds(&txn.failure))
 }
 
-/// The scene writes by hand what kube-apiserver writes.
+/// The lesson writes by hand what kube-apiserver writes.
 #[test]
-fn the_scene_asks_as_kube_apiserver_does() {
+fn the_lesson_asks_as_kube_apiserver_does() {
     let scenario = glassraft_share::read(TRANSACTIONS).expect("the file is a scenario");
     let recorded = scenario.actions.iter().map(|recorded| {
         let Action::External { action, .. } = &recorded.action else {
@@ -506,10 +506,11 @@ fn the_scene_asks_as_kube_apiserver_does() {
         shape(txn)
     });
     let [create, update] = <[_; 2]>::try_from(recorded.collect::<Vec<_>>()).expect("two");
-    let mut scenes = built_in_scenes();
-    let scene = scenes.find(|scene| scene.name == "what-kubernetes-keeps");
-    let scene = Scene::parse(scene.expect("it is built in").source).expect("the scene is valid");
-    let mut player = ScenePlayer::new(scene).expect("the scene starts");
+    let mut lessons = built_in_lessons();
+    let lesson = lessons.find(|lesson| lesson.name == "what-kubernetes-keeps");
+    let lesson =
+        Lesson::parse(lesson.expect("it is built in").source).expect("the lesson is valid");
+    let mut player = LessonPlayer::new(lesson).expect("the lesson starts");
     while !player.advance(|| true).expect("every step holds") {}
     let events = player.run().trace().since(EventId(0));
     let asked: Vec<_> = events

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{HaltReason, TimerKind};
-use glassraft_explanation::narration::{Narrator, Sentence, Subject, describe};
+use glassraft_explanation::narration::{Caption, Narrator, Subject, describe};
 use glassraft_run::{Frame, Run};
 use glassraft_tests::{Lab, add, n, put, watch};
 use glassraft_world::{
@@ -101,7 +101,7 @@ const NARRATED: [&str; 24] = [
 ];
 
 /// The events of a run, with the narrator's sentences.
-fn narrated_events(run: &Run) -> Vec<(Event, Option<Sentence>)> {
+fn narrated_events(run: &Run) -> Vec<(Event, Option<Caption>)> {
     let mut narrator = Narrator::default();
     let mut frame = Frame::new(run.setup().nodes);
     let events = run.trace().since(EventId(0));
@@ -115,7 +115,7 @@ fn narrated_events(run: &Run) -> Vec<(Event, Option<Sentence>)> {
         .collect()
 }
 
-fn sentences(run: &Run) -> Vec<Sentence> {
+fn sentences(run: &Run) -> Vec<Caption> {
     narrated_events(run)
         .into_iter()
         .filter_map(|(_, sentence)| sentence)
@@ -218,12 +218,12 @@ fn describe_agrees_with_the_narrator() {
     for (event, narrated) in narrated_events(&run_with_every_event().run) {
         let described = describe(&event);
         match (&described, narrated) {
-            (Sentence::MessageSent { packet, .. }, _) => assert_eq!(packet.from, event.node()),
-            (Sentence::Routine(routine), _) => assert_eq!(*routine, event.kind),
+            (Caption::MessageSent { packet, .. }, _) => assert_eq!(packet.from, event.node()),
+            (Caption::Routine(routine), _) => assert_eq!(*routine, event.kind),
             // Whether the node runs is visible only in the frame.
             (
-                Sentence::Requested { subject, .. },
-                Some(Sentence::Requested {
+                Caption::Requested { subject, .. },
+                Some(Caption::Requested {
                     subject: narrated, ..
                 }),
             ) => {
@@ -231,8 +231,8 @@ fn describe_agrees_with_the_narrator() {
             }
             // Only the frame shows whether the timer has expired.
             (
-                Sentence::StartedElection { term, .. },
-                Some(Sentence::StartedElection { term: narrated, .. }),
+                Caption::StartedElection { term, .. },
+                Some(Caption::StartedElection { term: narrated, .. }),
             ) => assert_eq!(*term, narrated, "{event:?}"),
             (_, Some(narrated)) => {
                 assert_eq!(described, narrated, "{event:?}");
@@ -277,7 +277,7 @@ fn a_run_starts_with_one_kind_of_sentence() {
     for nodes in [1, 5, 15] {
         let lab = Lab::new(nodes, 7);
         let sentences = sentences(&lab.run);
-        let began = Sentence::ClusterStarted {
+        let began = Caption::ClusterStarted {
             nodes: nodes.into(),
         };
         assert!(
@@ -306,7 +306,7 @@ fn a_membership_change_is_narrated_once() {
     lab.run_for(5_000_000);
     let sentences = sentences(&lab.run);
     let configured = sentences.iter().filter_map(|sentence| match sentence {
-        Sentence::MembershipChanged { configuration, .. } => {
+        Caption::MembershipChanged { configuration, .. } => {
             Some((configuration.voters.len(), configuration.outgoing.len()))
         }
         _ => None,
@@ -318,10 +318,10 @@ fn a_membership_change_is_narrated_once() {
 fn a_halted_node_is_narrated_with_the_reason() {
     let lab = run_with_every_event();
     let sentences = sentences(&lab.run);
-    let is_full = |sentence: &Sentence| {
+    let is_full = |sentence: &Caption| {
         matches!(
             sentence,
-            Sentence::Halted {
+            Caption::Halted {
                 reason: HaltReason::DiskFull,
                 ..
             }
@@ -331,7 +331,7 @@ fn a_halted_node_is_narrated_with_the_reason() {
     let snapshots: Vec<bool> = sentences
         .iter()
         .filter_map(|sentence| match sentence {
-            Sentence::RestoredSnapshot { own, .. } => Some(*own),
+            Caption::RestoredSnapshot { own, .. } => Some(*own),
             _ => None,
         })
         .collect();
@@ -386,7 +386,7 @@ fn manual_actions_are_narrated() {
     let acted: Vec<&Action> = sentences
         .iter()
         .filter_map(|sentence| match sentence {
-            Sentence::Acted { action } => Some(&**action),
+            Caption::Acted { action } => Some(&**action),
             _ => None,
         })
         .collect();
@@ -396,12 +396,12 @@ fn manual_actions_are_narrated() {
     assert!(
         sentences
             .iter()
-            .any(|sentence| matches!(sentence, Sentence::MessageLost { .. }))
+            .any(|sentence| matches!(sentence, Caption::MessageLost { .. }))
     );
 }
 
 /// The new sentences after a console line and `duration_us` of virtual time.
-fn sentences_after(lab: &mut Lab, line: &str, duration_us: u64) -> Vec<Sentence> {
+fn sentences_after(lab: &mut Lab, line: &str, duration_us: u64) -> Vec<Caption> {
     let before = sentences(&lab.run).len();
     let leader = lab.leader();
     lab.type_line_without_waiting(leader, line);
@@ -421,14 +421,14 @@ fn proposals_are_named_by_their_subject() {
         ("etcdctl role add reader", Subject::Other("role-add")),
     ] {
         let sentences = sentences_after(&mut lab, line, 1_000_000);
-        let is_asked = |sentence: &Sentence| match sentence {
-            Sentence::Requested { subject: asked, .. } => *asked == subject,
+        let is_asked = |sentence: &Caption| match sentence {
+            Caption::Requested { subject: asked, .. } => *asked == subject,
             _ => false,
         };
         assert!(sentences.iter().any(is_asked), "{line}: {sentences:?}");
-        let is_about = |sentence: &Sentence| match sentence {
-            Sentence::Proposed { subject: about, .. }
-            | Sentence::Committed { subject: about, .. } => {
+        let is_about = |sentence: &Caption| match sentence {
+            Caption::Proposed { subject: about, .. }
+            | Caption::Committed { subject: about, .. } => {
                 assert!(!matches!(about, Subject::Empty(_)), "{line}");
                 true
             }
@@ -450,7 +450,7 @@ fn a_transaction_is_narrated_with_its_result() {
     for expected in [true, false] {
         let sentences = sentences_after(&mut lab, txn, 1_000_000);
         let held = sentences.iter().find_map(|sentence| match sentence {
-            Sentence::Responded { succeeded, .. } => *succeeded,
+            Caption::Responded { succeeded, .. } => *succeeded,
             _ => None,
         });
         assert_eq!(held, Some(expected), "{sentences:?}");
@@ -460,15 +460,15 @@ fn a_transaction_is_narrated_with_its_result() {
 #[test]
 fn an_expired_lease_is_distinguished_from_a_revoked_one() {
     let mut lab = Lab::with_leader(3, 7);
-    let ends = |sentences: &[Sentence]| {
-        let over = |sentence: &&Sentence| matches!(sentence, Sentence::LeaseExpired { .. });
-        let revoked = |sentence: &&Sentence| {
-            let Sentence::Proposed { subject, .. } = sentence else {
+    let ends = |sentences: &[Caption]| {
+        let over = |sentence: &&Caption| matches!(sentence, Caption::LeaseExpired { .. });
+        let revoked = |sentence: &&Caption| {
+            let Caption::Proposed { subject, .. } = sentence else {
                 return false;
             };
             matches!(subject, Subject::Revoke(_))
         };
-        let count = |what: &dyn Fn(&&Sentence) -> bool| sentences.iter().filter(what).count();
+        let count = |what: &dyn Fn(&&Caption) -> bool| sentences.iter().filter(what).count();
         (count(&over), count(&revoked))
     };
     let sentences = sentences_after(&mut lab, "etcdctl lease grant 3", 10_000_000);
@@ -488,8 +488,8 @@ fn an_expired_lease_is_distinguished_from_a_revoked_one() {
         &format!("etcdctl lease keep-alive {lease:x} &"),
         1_000_000,
     );
-    let kept = |sentence: &&Sentence| match sentence {
-        Sentence::StartedKeepAlive { lease: kept, .. } => *kept == lease,
+    let kept = |sentence: &&Caption| match sentence {
+        Caption::StartedKeepAlive { lease: kept, .. } => *kept == lease,
         _ => false,
     };
     assert_eq!(keep.iter().filter(kept).count(), 1, "{keep:?}");
@@ -519,7 +519,7 @@ fn commits_of_a_restored_cluster_are_narrated() {
     run_line(&mut lab, "etcdctl put /new 1");
     let sentences = sentences(&lab.run);
     let is_narrated = sentences.iter().any(|sentence| match sentence {
-        Sentence::Committed {
+        Caption::Committed {
             subject: Subject::Put { key, .. },
             ..
         } => key == "/new",
@@ -527,7 +527,7 @@ fn commits_of_a_restored_cluster_are_narrated() {
     });
     assert!(is_narrated, "{:?}", sentences.last());
     let restored = sentences.iter().filter(|sentence| {
-        matches!(sentence, Sentence::Acted { action } if matches!(**action, Action::Restore { .. }))
+        matches!(sentence, Caption::Acted { action } if matches!(**action, Action::Restore { .. }))
     });
     assert_eq!(restored.count(), 3);
 }

@@ -1,7 +1,7 @@
 //! What a picture reads from a text and from the network.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{Named, paragraphs};
+use glassraft_lessons::lesson::{Named, paragraphs};
 use glassraft_lessons::sides::Sides;
 use glassraft_lessons::visible_data::in_texts;
 use glassraft_run::Run;

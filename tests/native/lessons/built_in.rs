@@ -1,59 +1,59 @@
-//! The scenes of `docs/scenes/`: what they claim holds, for their own seed and for others.
+//! The lessons of `docs/scenes/`: what they claim holds, for their own seed and for others.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::slice;
 
-use glassraft_lessons::scene::{
-    BuiltInScene, CHECKED_SEEDS, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
-    built_in_scenes,
+use glassraft_lessons::lesson::{
+    BuiltInLesson, CHECKED_SEEDS, Lesson, LessonError, LessonPlayer, LessonSource, PlayedLesson,
+    Text, built_in_lessons,
 };
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 
-pub(crate) fn play(source: &str, seed: Option<u64>) -> Result<PlayedScene, SceneError> {
+pub(crate) fn play(source: &str, seed: Option<u64>) -> Result<PlayedLesson, LessonError> {
     play_on(None, source, seed)
 }
 
-/// Scenes that have questions. Beside each other, the systems themselves are the answers.
-pub(crate) fn scenes_of_one_system() -> impl Iterator<Item = &'static BuiltInScene> {
-    built_in_scenes().filter(|scene| {
-        let parsed = Scene::parse(scene.source).expect("the scene is valid");
-        parsed.system_kinds().len() == 1
+/// Lessons that have questions. Beside each other, the systems themselves are the answers.
+pub(crate) fn lessons_of_one_system() -> impl Iterator<Item = &'static BuiltInLesson> {
+    built_in_lessons().filter(|lesson| {
+        let parsed = Lesson::parse(lesson.source).expect("the lesson is valid");
+        parsed.systems().len() == 1
     })
 }
 
-/// Plays a scene on one of its systems; `None` for the first.
+/// Plays a lesson on one of its systems; `None` for the first.
 pub(crate) fn play_on(
     system: Option<SystemKind>,
     source: &str,
     seed: Option<u64>,
-) -> Result<PlayedScene, SceneError> {
-    let mut scene = Scene::parse_on(source, system)?;
+) -> Result<PlayedLesson, LessonError> {
+    let mut lesson = Lesson::parse_on(source, system)?;
     if let Some(seed) = seed {
-        scene = scene.with_seed(seed);
+        lesson = lesson.with_seed(seed);
     }
-    let mut player = ScenePlayer::new(scene)?;
+    let mut player = LessonPlayer::new(lesson)?;
     while !player.advance(|| true)? {}
     Ok(player.into_played().1)
 }
 
 #[test]
-fn every_step_of_every_scene_holds_for_any_seed() {
+fn every_step_of_every_lesson_holds_for_any_seed() {
     let sampled = glassraft_sample::sample(1, CHECKED_SEEDS);
     std::thread::scope(|threads| {
-        for scene in built_in_scenes() {
+        for lesson in built_in_lessons() {
             threads.spawn(|| {
-                let parsed = Scene::parse(scene.source).expect("the scene is valid");
+                let parsed = Lesson::parse(lesson.source).expect("the lesson is valid");
                 let seeds = || [None].into_iter().chain(sampled.iter().copied().map(Some));
-                let systems = parsed.system_kinds().iter();
+                let systems = parsed.systems().iter();
                 for (system, seed) in systems.flat_map(|system| seeds().map(|seed| (*system, seed)))
                 {
-                    if let Err(error) = play_on(Some(system), scene.source, seed) {
+                    if let Err(error) = play_on(Some(system), lesson.source, seed) {
                         let seed = seed
                             .map(|seed| format!("--seed {seed} "))
                             .unwrap_or_default();
-                        let name = scene.name;
+                        let name = lesson.name;
                         let system = system.name();
                         panic!("glassraft lesson {seed}{name}, on {system}: {error}");
                     }
@@ -64,30 +64,30 @@ fn every_step_of_every_scene_holds_for_any_seed() {
 }
 
 #[test]
-fn the_folder_and_the_list_have_the_same_scenes() {
+fn the_folder_and_the_list_have_the_same_lessons() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/scenes");
     let files: BTreeSet<String> = glassraft_sources::entries(&folder)
         .unwrap()
         .iter()
         .map(|file| file.file_name().unwrap().display().to_string())
         .collect();
-    let listed: BTreeSet<String> = built_in_scenes()
-        .map(|scene| format!("{}.md", scene.name))
+    let listed: BTreeSet<String> = built_in_lessons()
+        .map(|lesson| format!("{}.md", lesson.name))
         .chain(["README.md".to_owned()])
         .collect();
     assert_eq!(files, listed);
 }
 
 #[test]
-fn a_scene_plays_to_its_pauses_and_takes_its_facts_from_the_run() {
-    let scene = play(
+fn a_lesson_plays_to_its_pauses_and_takes_its_facts_from_the_run() {
+    let lesson = play(
         "---\ntitle: T\nnodes: 3\n---\n\nIntroduction.\n\n## Head\n\n*{old}* leads.\n\n\
          ```console\nuntil leader\nlet old rest = {leader} {followers}\nexpect leader {old}\n```\n\n\
          Who?\n\n- [ ] A\n- [x] {rest}\n\nSo.\n\n```console\n{old}$ etcdctl put a b\n```\n",
         Some(7),
     ).unwrap();
-    assert_eq!(scene.steps.len(), 1);
-    let step = &scene.steps[0];
+    assert_eq!(lesson.steps.len(), 1);
+    let step = &lesson.steps[0];
     let old = step.part.text[0].spans[0].text.clone();
     assert!(old.starts_with('n'), "{step:?}");
     let question = step.question.as_ref().unwrap();
@@ -102,24 +102,24 @@ fn a_scene_plays_to_its_pauses_and_takes_its_facts_from_the_run() {
         (old, "etcdctl put a b")
     );
     assert_eq!(entry.output[0].text, "OK");
-    let [ask, answer] = scene.pauses()[..] else {
-        panic!("{scene:?}");
+    let [ask, answer] = lesson.pauses()[..] else {
+        panic!("{lesson:?}");
     };
     assert!(ask.position < answer.position && !ask.answered && answer.answered);
 }
 
 #[test]
-fn a_scene_begins_after_its_preparation_and_ends_with_a_sentence() {
+fn a_lesson_begins_after_its_preparation_and_ends_with_a_sentence() {
     let source = "---\ntitle: T\nnodes: 3\nremember: Now {leader} leads.\n---\n\n{old} leads.\n\n\
                   ```console\nuntil leader\nlet old = {leader}\n{old}$ etcdctl put a b\n```\n\n\
                   ## Head\n\n```console\nkill {old}\nexpect no leader\n```\n\nWho?\n\n\
                   - [ ] {old}\n  > {old} is *down*.\n- [x] Another\n\nSo.\n\n\
                   ```console\nuntil leader\n```\n";
-    let scene = play(source, None).unwrap();
-    let old = scene.intro[0].to_string().replace(" leads.", "");
-    assert!(old.starts_with('n'), "{scene:?}");
-    let step = &scene.steps[0];
-    assert!(scene.start.events > 0 && scene.start < step.part.end);
+    let lesson = play(source, None).unwrap();
+    let old = lesson.intro[0].to_string().replace(" leads.", "");
+    assert!(old.starts_with('n'), "{lesson:?}");
+    let step = &lesson.steps[0];
+    assert!(lesson.start.events > 0 && lesson.start < step.part.end);
     let lines: Vec<_> = step.part.entries.iter().map(|entry| &*entry.line).collect();
     assert_eq!(
         lines,
@@ -133,7 +133,7 @@ fn a_scene_begins_after_its_preparation_and_ends_with_a_sentence() {
         .map(|reason| reason.as_ref().map(ToString::to_string))
         .collect();
     assert_eq!(reasons, [Some(format!("{old} is down.")), None]);
-    let sentence = scene.remember.as_ref().unwrap().to_string();
+    let sentence = lesson.remember.as_ref().unwrap().to_string();
     assert!(
         sentence.starts_with("Now n") && !sentence.contains(&old),
         "{sentence}"
@@ -156,28 +156,28 @@ fn a_step_can_begin_the_run_anew() {
                   Who?\n\n- [ ] a\n- [x] b\n\n```console\nrun 20s\n```\n\n\
                   ## Two\n\n{old}\n\n```console\nagain nodes 3 keep forget-vote\nexpect leader {old}\n```\n\n\
                   ## Three\n\n```console\n{old}$ etcdctl put a b\nexpect output OK\n```\n";
-    let mut player = ScenePlayer::new(Scene::parse(source).unwrap()).unwrap();
+    let mut player = LessonPlayer::new(Lesson::parse(source).unwrap()).unwrap();
     assert_eq!(player.advance(|| false), Ok(true));
-    let (runs, scene) = player.into_runs();
+    let (runs, lesson) = player.into_runs();
     let [first, second] = &runs[..] else {
         panic!("{} runs", runs.len());
     };
     let [first, second] = [first, second].map(Run::recording);
     assert_eq!(first.seed, second.seed);
     assert!(first.breaks_rules() && !second.breaks_rules());
-    let [one, two, _] = &scene.steps[..] else {
-        panic!("{scene:?}");
+    let [one, two, _] = &lesson.steps[..] else {
+        panic!("{lesson:?}");
     };
     assert_eq!(one.part.text, two.part.text, "the same node leads");
-    assert_eq!(two.again, Some(scene.start));
-    assert_eq!(scene.start_of(1), scene.start);
-    let pauses = scene.pauses();
+    assert_eq!(two.again, Some(lesson.start));
+    assert_eq!(lesson.start_of(1), lesson.start);
+    let pauses = lesson.pauses();
     let numbers: Vec<_> = pauses.iter().map(|pause| pause.run).collect();
     assert_eq!(numbers, [0, 0, 1, 1]);
     assert!(pauses[2].position < pauses[1].position);
 
     let on_two = source.replace("nodes: 3\n", "nodes: 3\nsystem: etcd, Redis\n");
-    let error = Scene::parse(&on_two).unwrap_err();
+    let error = Lesson::parse(&on_two).unwrap_err();
     assert!(
         error.reason.contains("lessons with a single system"),
         "{error}"
@@ -186,19 +186,19 @@ fn a_step_can_begin_the_run_anew() {
 
 /// So the class sees what the rule changes, without the harm that was done before.
 #[test]
-fn scenes_that_break_a_rule_end_with_the_same_run_with_the_rule() {
-    for scene in built_in_scenes().filter(|scene| scene.breaks_rule()) {
-        let parsed = Scene::parse(scene.source).expect("the scene is valid");
-        let mut player = ScenePlayer::new(parsed).unwrap();
-        assert_eq!(player.advance(|| false), Ok(true), "{}", scene.name);
+fn lessons_that_break_a_rule_end_with_the_same_run_with_the_rule() {
+    for lesson in built_in_lessons().filter(|lesson| lesson.breaks_rule()) {
+        let parsed = Lesson::parse(lesson.source).expect("the lesson is valid");
+        let mut player = LessonPlayer::new(parsed).unwrap();
+        assert_eq!(player.advance(|| false), Ok(true), "{}", lesson.name);
         assert!(
             player.observer().first_violation().is_none(),
             "{}",
-            scene.name
+            lesson.name
         );
         let (runs, _) = player.into_runs();
         let breaks = runs.iter().map(|run| run.recording().breaks_rules());
-        assert_eq!(breaks.collect::<Vec<_>>(), [true, false], "{}", scene.name);
+        assert_eq!(breaks.collect::<Vec<_>>(), [true, false], "{}", lesson.name);
     }
 }
 
@@ -209,8 +209,8 @@ fn systems_beside_each_other_have_the_same_network_and_disks() {
         let source = format!(
             "---\ntitle: T\nsystem: {systems}\nnodes: 3\n---\n\n## Head\n\n```console\nexpect time >= 0s\n```\n"
         );
-        let scene = Scene::parse_on(&source, Some(system)).unwrap();
-        let player = ScenePlayer::new(scene).unwrap();
+        let lesson = Lesson::parse_on(&source, Some(system)).unwrap();
+        let player = LessonPlayer::new(lesson).unwrap();
         player.run().setup().clone()
     };
     let shared = Setup::default();
@@ -234,12 +234,12 @@ fn texts_fit_beside_the_picture() {
         lengths.sum()
     };
     let mut too_long = Vec::new();
-    for scene in scenes_of_one_system() {
-        let played = play(scene.source, None).unwrap();
+    for lesson in lessons_of_one_system() {
+        let played = play(lesson.source, None).unwrap();
         for step in &played.steps {
             let mut check = |what: &str, found: usize, most: usize| {
                 if found > most {
-                    let name = scene.name;
+                    let name = lesson.name;
                     let heading = &step.heading;
                     too_long.push(format!("{name}, {heading}, {what}: {found} of {most}"));
                 }
@@ -260,17 +260,17 @@ fn texts_fit_beside_the_picture() {
 }
 
 #[test]
-fn a_part_of_a_scene_can_belong_to_some_systems() {
+fn a_part_of_a_lesson_can_belong_to_some_systems() {
     let source = "---\ntitle: T\nsystem: etcd, Redis\nnodes: 3\n---\n\n## Head\n\nBoth.\n\n\
                   ### Redis\n\nOne.\n\n### All\n\n```console\nuntil leader\nexpect leader\n```\n";
     let texts = |system| {
-        let scene = play_on(Some(system), source, None).unwrap();
-        let texts = scene.steps[0].part.text.iter();
+        let lesson = play_on(Some(system), source, None).unwrap();
+        let texts = lesson.steps[0].part.text.iter();
         texts.map(ToString::to_string).collect::<Vec<_>>()
     };
     assert_eq!(texts(SystemKind::Etcd), ["Both."]);
     assert_eq!(texts(SystemKind::Redis), ["Both.", "One."]);
-    let error = Scene::parse(&source.replace("### Redis", "### Consul")).unwrap_err();
+    let error = Lesson::parse(&source.replace("### Redis", "### Consul")).unwrap_err();
     assert!(
         error.line == 11 && error.reason.contains("`Consul' is not a known system"),
         "{error}"
@@ -280,7 +280,7 @@ fn a_part_of_a_scene_can_belong_to_some_systems() {
 #[test]
 fn a_lesson_can_name_sections_of_the_paper() {
     let with = |sections: &str| {
-        Scene::parse(&format!(
+        Lesson::parse(&format!(
             "---\ntitle: T\npaper: {sections}\n---\n\n## Head\n\n```console\nexpect time >= 0s\n```\n"
         ))
     };
@@ -295,15 +295,15 @@ fn a_lesson_can_name_sections_of_the_paper() {
 }
 
 #[test]
-fn an_address_can_say_lesson_for_scene() {
-    let election = SceneSource::built_in("an-election").unwrap();
+fn an_address_can_say_lesson_for_lesson() {
+    let election = LessonSource::built_in("an-election").unwrap();
     for key in ["scene", "lesson"] {
-        let opened = SceneSource::from_fragment(&format!("{key}=an-election&pause=3"));
+        let opened = LessonSource::from_fragment(&format!("{key}=an-election&pause=3"));
         assert_eq!(opened, Some(Ok((election.clone(), Some(2)))), "{key}");
     }
 }
 
-/// Plays scenes with these lines after their settings. Each has an error at the line, for the reason.
+/// Plays lessons with these lines after their settings. Each has an error at the line, for the reason.
 fn assert_errors(cases: &[(&str, usize, &str)]) {
     for (text, line, reason) in cases {
         let error = play(&format!("---\ntitle: T\n---\n{text}\n"), None).unwrap_err();
@@ -480,7 +480,7 @@ fn without_settings_the_error_says_what_they_are() {
         format!("title: T\n---\n\n{step}"),
         format!("---\ntitle: T\n\n{step}"),
     ] {
-        let error = Scene::parse(&source).unwrap_err();
+        let error = Lesson::parse(&source).unwrap_err();
         assert!(
             error.line == 1
                 && error
@@ -493,10 +493,10 @@ fn without_settings_the_error_says_what_they_are() {
 
 /// Editors on other systems end lines in another way, begin a file with a mark, and type no-break spaces.
 #[test]
-fn a_scene_from_another_system_plays() {
+fn a_lesson_from_another_system_plays() {
     let source = "---\ntitle: T\n---\n\n```console\nuntil leader\n```\n\n## Head\n\n```console\n\
                   etcdctl put a b\nexpect output OK\n```\n\nWho?\n\n- [ ] a\n  > No.\n- [x] b\n";
-    let scene = play(source, None).unwrap();
+    let lesson = play(source, None).unwrap();
     let windows = format!("\u{feff}{}", source.replace('\n', "\r\n"));
     let old_mac = source.replace('\n', "\r");
     let mut spaced = source.replace("---\n", "--- \u{a0}\n");
@@ -504,14 +504,14 @@ fn a_scene_from_another_system_plays() {
         spaced = spaced.replace(mark, &mark.replace(' ', "\u{a0}"));
     }
     for text in [windows, old_mac, spaced] {
-        assert_eq!(play(&text, None).unwrap(), scene, "{text:?}");
+        assert_eq!(play(&text, None).unwrap(), lesson, "{text:?}");
     }
 }
 
 #[test]
 fn the_number_of_the_step_is_right_in_every_part() {
     let part = |line: &str| format!("\n```console\n{line}\n```\n");
-    let scene = |lines: [&str; 3]| {
+    let lesson = |lines: [&str; 3]| {
         let [first, second, third] = lines.map(part);
         format!("---\ntitle: T\n---\n{first}\n## Head\n{second}\nWho?\n\n- [ ] a\n- [x] b\n{third}")
     };
@@ -523,7 +523,7 @@ fn the_number_of_the_step_is_right_in_every_part() {
         ([good, good, wrong], 1),
         ([good, good, good], 2),
     ] {
-        let mut player = ScenePlayer::new(Scene::parse(&scene(lines)).unwrap()).unwrap();
+        let mut player = LessonPlayer::new(Lesson::parse(&lesson(lines)).unwrap()).unwrap();
         let result = player.advance(|| false);
         assert_eq!(result.is_ok(), number == 2, "{lines:?}: {result:?}");
         assert_eq!(player.step_number(), number, "{lines:?}");
@@ -551,7 +551,7 @@ fn settings_are_checked() {
             "`maybe' is not on or off",
         ),
     ] {
-        let error = Scene::parse(&format!("---\n{settings}\n---\n\n## Head\n")).unwrap_err();
+        let error = Lesson::parse(&format!("---\n{settings}\n---\n\n## Head\n")).unwrap_err();
         assert!(
             error.line == line && error.reason.contains(reason),
             "{settings:?}: {error}"

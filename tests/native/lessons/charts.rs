@@ -2,20 +2,20 @@
 
 use glassraft_experiments::{Case, Experiment, Operation, Series, Summary, Trials};
 use glassraft_lessons::lecture::{Content, Lecture, LectureSource, is_lecture};
-use glassraft_lessons::scene::{Scene, SceneError, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonError, LessonSource, built_in_lessons};
 
 /// A built-in lesson, with the text that no test has confirmed yet.
 struct Claims {
-    scene: Scene,
+    lesson: Lesson,
     rest: String,
 }
 
 impl Claims {
     fn of(name: &str) -> Self {
-        let source = SceneSource::built_in(name).unwrap();
+        let source = LessonSource::built_in(name).unwrap();
         let steps = source.text().split_once("\n## ").unwrap().1;
         Self {
-            scene: Scene::parse(source.text()).unwrap(),
+            lesson: Lesson::parse(source.text()).unwrap(),
             rest: steps.split("```").step_by(2).collect(),
         }
     }
@@ -23,7 +23,7 @@ impl Claims {
     /// The chart at a pause, counted from 1.
     fn chart(&self, pause: usize) -> Chart {
         Chart(
-            self.scene
+            self.lesson
                 .charts()
                 .nth(pause - 1)
                 .flatten()
@@ -196,10 +196,10 @@ fn the_lesson_on_data_centres_agrees_with_its_trials() {
 #[test]
 fn only_those_lessons_have_charts_and_each_asks_before_it_shows_one() {
     let mut names = Vec::new();
-    for lesson in built_in_scenes() {
-        let scene = Scene::parse(lesson.source).unwrap();
-        if let Some(first) = scene.charts().position(|chart| chart.is_some()) {
-            assert_eq!((scene.steps_with_question().next(), first), (Some(0), 1));
+    for lesson in built_in_lessons() {
+        let parsed = Lesson::parse(lesson.source).unwrap();
+        if let Some(first) = parsed.charts().position(|chart| chart.is_some()) {
+            assert_eq!((parsed.steps_with_question().next(), first), (Some(0), 1));
             names.push(lesson.name);
         }
     }
@@ -210,14 +210,14 @@ fn only_those_lessons_have_charts_and_each_asks_before_it_shows_one() {
 }
 
 /// The setting stands in line 3, and the commands begin in line 7.
-fn lesson(setting: &str, commands: &str) -> Result<Scene, SceneError> {
-    Scene::parse(&format!(
+fn lesson(setting: &str, commands: &str) -> Result<Lesson, LessonError> {
+    Lesson::parse(&format!(
         "---\ntitle: T\n{setting}\n---\n## Head\n```console\n{commands}\n```\n"
     ))
 }
 
 /// The part whose heading stands in line 2.
-fn part(heading: &str) -> Result<Content, SceneError> {
+fn part(heading: &str) -> Result<Content, LessonError> {
     Lecture::parse(&format!("# Raft\n## {heading}\n")).map(|it| it.parts()[1].content.clone())
 }
 
@@ -236,8 +236,8 @@ fn an_experiment_is_read_as_people_type_and_paste_it() {
         &address,
         &address.replace("155/", "155%2F"),
     ] {
-        let scene = lesson("", &format!("chart {typed}")).unwrap();
-        assert!(scene.charts().eq([Some(&meant)]), "{typed}");
+        let lesson = lesson("", &format!("chart {typed}")).unwrap();
+        assert!(lesson.charts().eq([Some(&meant)]), "{typed}");
         for text in [
             format!("Experiment (2 min)\n```sh\n{typed}\n```"),
             format!("experiment:\nAsk first.\n\n    {typed}"),
@@ -254,7 +254,7 @@ fn an_experiment_is_read_as_people_type_and_paste_it() {
 
 #[test]
 fn a_mistake_in_an_experiment_is_reported_with_its_line() {
-    let check = |error: SceneError, line, reason| {
+    let check = |error: LessonError, line, reason| {
         assert!(
             error.line == line && error.reason.contains(reason),
             "{error}"
@@ -300,7 +300,7 @@ fn a_mistake_in_an_experiment_is_reported_with_its_line() {
         "single system",
     );
     let early = "---\ntitle: T\n---\n```console\nchart failover\n```\n";
-    check(Scene::parse(early).unwrap_err(), 5, "inside a step");
+    check(Lesson::parse(early).unwrap_err(), 5, "inside a step");
 }
 
 #[test]
@@ -334,6 +334,6 @@ fn figure_16_follows_the_released_parts_of_the_long_lecture() {
     );
     assert_eq!(
         parts[30].content,
-        Content::Lesson(SceneSource::built_in("figure-16").unwrap())
+        Content::Lesson(LessonSource::built_in("figure-16").unwrap())
     );
 }

@@ -1,6 +1,6 @@
 //! How lessons and tasks choose their view.
 
-use glassraft_lessons::scene::{Picture, Scene, ScenePlayer};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, ViewKind};
 use glassraft_lessons::task::Task;
 use glassraft_world::SystemKind;
 
@@ -31,34 +31,37 @@ expect leader
 ```
 ";
 
-fn lesson(settings: &str, steps: &str) -> String {
+fn lesson_text(settings: &str, steps: &str) -> String {
     format!("---\ntitle: Views\n{settings}\n---\n{steps}")
 }
 
 fn task(settings: &str, preparation: &str) -> String {
     let goal =
         "## Decisive goal: A leader\n```console\nleader\n```\n## Why it worked\nIt was elected.\n";
-    lesson(settings, &format!("{preparation}\n{goal}"))
+    lesson_text(settings, &format!("{preparation}\n{goal}"))
 }
 
 /// A choice holds from its step or answer on, and is neither played nor shown as a command.
 #[test]
 fn a_lesson_chooses_its_view_for_each_pause() {
-    for (settings, first) in [("picture: logs", Some(Picture::Logs)), ("seed: 1", None)] {
-        let scene = Scene::parse(&lesson(settings, STEPS)).expect("it is valid");
-        let later = [Picture::Sequence, Picture::Cluster, Picture::Cluster].map(Some);
+    for (settings, first) in [("picture: logs", Some(ViewKind::Logs)), ("seed: 1", None)] {
+        let lesson = Lesson::parse(&lesson_text(settings, STEPS)).expect("it is valid");
+        let later = [ViewKind::Sequence, ViewKind::Cluster, ViewKind::Cluster].map(Some);
         let expected: Vec<_> = [first].into_iter().chain(later).collect();
         assert_eq!(
-            (scene.picture(), scene.pictures()),
+            (lesson.picture(), lesson.pictures()),
             (first, expected.clone())
         );
 
-        let again = Scene::parse(&lesson(settings, STEPS)).expect("it is valid");
-        let mut player = ScenePlayer::new(again).expect("the setup is valid");
+        let again = Lesson::parse(&lesson_text(settings, STEPS)).expect("it is valid");
+        let mut player = LessonPlayer::new(again).expect("the setup is valid");
         assert_eq!(player.advance(|| false), Ok(true));
         let (_, played) = player.into_runs();
         let pauses = played.pauses();
-        let at_pauses: Vec<_> = pauses.iter().map(|pause| scene.picture_at(pause)).collect();
+        let at_pauses: Vec<_> = pauses
+            .iter()
+            .map(|pause| lesson.picture_at(pause))
+            .collect();
         assert_eq!(at_pauses, expected);
         assert_eq!(pauses[1].position, pauses[2].position);
         assert!(played.steps[1].part.entries.is_empty());
@@ -90,20 +93,20 @@ fn a_view_has_to_exist_and_to_suit_the_system() {
         ("system: Consul", "picture", 7, "is not a view"),
     ];
     for (settings, line, number, reason) in cases {
-        let error = Scene::parse(&lesson(settings, &step(line))).expect_err(reason);
+        let error = Lesson::parse(&lesson_text(settings, &step(line))).expect_err(reason);
         assert!(
             error.line == number && error.reason.contains(reason),
             "{error:?}"
         );
     }
     let for_consul = format!("{}### Consul\n```console\npicture logs\n```\n", step(""));
-    let source = lesson("system: Redis, Consul", &for_consul);
+    let source = lesson_text("system: Redis, Consul", &for_consul);
     for (system, picture) in [
         (SystemKind::Redis, None),
-        (SystemKind::Consul, Some(Picture::Logs)),
+        (SystemKind::Consul, Some(ViewKind::Logs)),
     ] {
-        let scene = Scene::parse_on(&source, Some(system)).expect("it is valid");
-        assert_eq!(scene.pictures(), [picture]);
+        let lesson = Lesson::parse_on(&source, Some(system)).expect("it is valid");
+        assert_eq!(lesson.pictures(), [picture]);
     }
 }
 
@@ -113,7 +116,7 @@ fn a_task_chooses_its_view_in_its_settings() {
     let (_, prepared) = chosen.prepare().expect("it has no preparation");
     assert_eq!(
         [chosen.picture(), prepared.picture()],
-        [Some(Picture::Logs); 2]
+        [Some(ViewKind::Logs); 2]
     );
     let cases = [
         ("picture: logs\nsystem: Redis", "", "cannot show Redis"),

@@ -1,6 +1,6 @@
 //! The `focus` lines, with which a lesson declares what its views keep in sight.
 
-use glassraft_lessons::scene::{Scene, SceneError, ScenePlayer, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonError, LessonPlayer, built_in_lessons};
 
 /// A lesson of three pauses. `first` stands in line 13, and `last` belongs to the answer.
 fn lesson(first: &str, last: &str) -> String {
@@ -11,8 +11,8 @@ fn lesson(first: &str, last: &str) -> String {
     )
 }
 
-fn play(source: &str) -> Result<ScenePlayer, SceneError> {
-    let mut player = ScenePlayer::new(Scene::parse(source)?)?;
+fn play(source: &str) -> Result<LessonPlayer, LessonError> {
+    let mut player = LessonPlayer::new(Lesson::parse(source)?)?;
     while !player.advance(|| false)? {}
     Ok(player)
 }
@@ -67,15 +67,15 @@ fn a_mistake_is_reported_with_its_line() {
         );
     }
     let early = lesson("", "").replace("let book = dune", "focus catalogs");
-    assert_eq!(Scene::parse(&early).unwrap_err().line, 6);
+    assert_eq!(Lesson::parse(&early).unwrap_err().line, 6);
 }
 
 #[test]
 fn no_built_in_lesson_leaves_its_pictures_to_its_wording() {
-    for known in built_in_scenes() {
-        for system in Scene::parse(known.source).unwrap().system_kinds() {
-            let scene = Scene::parse_on(known.source, Some(*system)).unwrap();
-            let player = ScenePlayer::new(scene).unwrap();
+    for known in built_in_lessons() {
+        for system in Lesson::parse(known.source).unwrap().systems() {
+            let lesson = Lesson::parse_on(known.source, Some(*system)).unwrap();
+            let player = LessonPlayer::new(lesson).unwrap();
             assert!(
                 player.focus().is_some(),
                 "{} needs a `focus' line for {system:?}",

@@ -1,8 +1,8 @@
 //! The `invite` lines, with which a lesson lets the learner act, and the setting for beginners.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{
-    CHECKED_SEEDS, Deed, Invitation, Scene, SceneError, ScenePlayer, built_in_scenes,
+use glassraft_lessons::lesson::{
+    CHECKED_SEEDS, Invitation, Lesson, LessonError, LessonPlayer, StudentAction, built_in_lessons,
 };
 
 /// A lesson of two pauses, in which n1 leads. `first` stands in line 13, and `second` in line 20.
@@ -14,28 +14,35 @@ fn lesson(first: &str, second: &str) -> String {
     )
 }
 
-fn play(scene: Scene) -> Result<ScenePlayer, SceneError> {
-    let mut player = ScenePlayer::new(scene)?;
+fn play(lesson: Lesson) -> Result<LessonPlayer, LessonError> {
+    let mut player = LessonPlayer::new(lesson)?;
     while !player.advance(|| false)? {}
     Ok(player)
 }
 
 #[test]
 fn the_pause_before_an_invited_command_offers_what_it_does() {
-    for (first, command, deed, node) in [
-        ("", "kill n2", Deed::Crash, 2),
-        ("", "kill all", Deed::PowerFailure, 1),
-        ("kill n3", "restart n3", Deed::Restart, 3),
-        ("", "n2$ etcdctl put x 1 &", Deed::Write, 2),
-        ("", "n3$ etcdctl get x", Deed::Read, 3),
-        ("", "transfer n2", Deed::HandOver, 2),
+    for (first, command, student_action, node) in [
+        ("", "kill n2", StudentAction::Crash, 2),
+        ("", "kill all", StudentAction::PowerFailure, 1),
+        ("kill n3", "restart n3", StudentAction::Restart, 3),
+        ("", "n2$ etcdctl put x 1 &", StudentAction::Write, 2),
+        ("", "n3$ etcdctl get x", StudentAction::Read, 3),
+        ("", "transfer n2", StudentAction::HandOver, 2),
     ] {
         let [invited, plain] = [format!("invite\n{command}"), command.to_owned()]
-            .map(|second| play(Scene::parse(&lesson(first, &second)).unwrap()).unwrap());
+            .map(|second| play(Lesson::parse(&lesson(first, &second)).unwrap()).unwrap());
         let node = NodeId::new(node).unwrap();
         assert_eq!(
             *invited.invitations(),
-            [(0, Invitation { deed, node })].into(),
+            [(
+                0,
+                Invitation {
+                    student_action,
+                    node
+                }
+            )]
+            .into(),
             "{command}"
         );
         assert!(plain.invitations().is_empty());
@@ -58,11 +65,12 @@ fn an_invitation_that_the_picture_cannot_offer_is_reported_with_its_line() {
             "only one command",
         ),
     ] {
-        let error = play(Scene::parse(&lesson(first, second)).unwrap()).unwrap_err();
+        let error = play(Lesson::parse(&lesson(first, second)).unwrap()).unwrap_err();
         assert_eq!(error.line, line, "{second}: {error}");
         assert!(error.to_string().contains(reason), "{second}: {error}");
     }
-    let error = Scene::parse(&lesson("", "").replace("nodes: 3", "audience: experts")).unwrap_err();
+    let error =
+        Lesson::parse(&lesson("", "").replace("nodes: 3", "audience: experts")).unwrap_err();
     assert!(
         error.line == 3 && error.to_string().contains("beginners"),
         "{error}"
@@ -71,14 +79,14 @@ fn an_invitation_that_the_picture_cannot_offer_is_reported_with_its_line() {
 
 #[test]
 fn the_six_lessons_of_the_first_chapter_are_for_beginners_and_let_them_act() {
-    for (place, known) in built_in_scenes().enumerate() {
-        let scene = Scene::parse(known.source).unwrap();
-        assert_eq!(scene.is_for_beginners(), place < 6, "{}", known.name);
-        if scene.is_for_beginners() {
-            let other_run = Scene::parse(known.source)
+    for (place, known) in built_in_lessons().enumerate() {
+        let lesson = Lesson::parse(known.source).unwrap();
+        assert_eq!(lesson.is_for_beginners(), place < 6, "{}", known.name);
+        if lesson.is_for_beginners() {
+            let other_run = Lesson::parse(known.source)
                 .unwrap()
                 .with_seed(*CHECKED_SEEDS.start());
-            for run in [scene, other_run] {
+            for run in [lesson, other_run] {
                 assert!(
                     !play(run).unwrap().invitations().is_empty(),
                     "{}",

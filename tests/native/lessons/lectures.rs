@@ -4,8 +4,8 @@ use glassraft_lessons::lecture::{
     Content, Lecture, LecturePlace, LectureSource, MAX_PARTS, built_in_lectures, is_lecture,
     with_lesson_files,
 };
-use glassraft_lessons::scene::{
-    Picture, Scene, ScenePlayer, SceneSource, built_in_scenes, exercises,
+use glassraft_lessons::lesson::{
+    Lesson, LessonPlayer, LessonSource, ViewKind, built_in_lessons, exercises,
 };
 use glassraft_lessons::task::built_in_tasks;
 
@@ -91,10 +91,14 @@ fn the_longest_lecture_has_a_vote_on_each_section_and_all_views() {
     let mut pictures = Vec::new();
     for content in contents(source.text()) {
         if let Content::Lesson(lesson) = content {
-            let scene = Scene::parse(lesson.text()).unwrap();
-            assert!(scene.steps_with_question().count() > 0, "{}", scene.title());
-            sections.extend_from_slice(scene.paper_sections());
-            pictures.extend(scene.pictures().into_iter().map(Option::unwrap_or_default));
+            let parsed = Lesson::parse(lesson.text()).unwrap();
+            assert!(
+                parsed.steps_with_question().count() > 0,
+                "{}",
+                parsed.title()
+            );
+            sections.extend_from_slice(parsed.paper_sections());
+            pictures.extend(parsed.pictures().into_iter().map(Option::unwrap_or_default));
         }
     }
     for section in [
@@ -102,7 +106,7 @@ fn the_longest_lecture_has_a_vote_on_each_section_and_all_views() {
     ] {
         assert!(sections.iter().any(|it| it == section), "§{section}");
     }
-    assert!(Picture::ALL.iter().all(|it| pictures.contains(it)));
+    assert!(ViewKind::ALL.iter().all(|it| pictures.contains(it)));
 }
 
 #[test]
@@ -113,8 +117,8 @@ fn each_of_sections_6_to_8_has_a_lesson_a_changed_rule_and_a_vote() {
     let sections = Vec::from_iter(between_slides.filter(|parts| !parts.is_empty()));
     assert_eq!(sections.len(), 3);
     for (parts, section) in sections.into_iter().zip(["6", "7", "8"]) {
-        let teaches = |lesson: &SceneSource| {
-            Scene::parse(lesson.text()).unwrap().paper_sections() == [section]
+        let teaches = |lesson: &LessonSource| {
+            Lesson::parse(lesson.text()).unwrap().paper_sections() == [section]
         };
         assert!(
             parts
@@ -250,7 +254,7 @@ fn an_own_lesson_is_packed_into_the_lecture_and_played_beforehand() {
     };
     assert_eq!(
         contents(&packed(lesson))[1],
-        Content::Lesson(SceneSource::Text(lesson.to_owned()))
+        Content::Lesson(LessonSource::Text(lesson.to_owned()))
     );
     let error = Lecture::parse(&packed(&lesson.replace("no leader", "leader"))).unwrap_err();
     assert!(
@@ -267,7 +271,7 @@ fn the_text_of_a_vote_stays_text_in_its_lesson() {
     let Content::Vote(vote) = &parts[1] else {
         panic!("{parts:?}");
     };
-    let mut player = ScenePlayer::new(Scene::parse(&vote.lesson("Vote")).unwrap()).unwrap();
+    let mut player = LessonPlayer::new(Lesson::parse(&vote.lesson("Vote")).unwrap()).unwrap();
     player.advance(|| false).unwrap();
     let asked = player.steps()[0].question.clone().unwrap();
     assert_eq!(
@@ -295,7 +299,7 @@ fn a_link_holds_the_lecture_and_the_place() {
 
 #[test]
 fn no_lesson_or_task_is_taken_for_a_lecture() {
-    let lessons = built_in_scenes().chain(exercises()).map(|it| it.source);
+    let lessons = built_in_lessons().chain(exercises()).map(|it| it.source);
     for text in lessons.chain(built_in_tasks().map(|it| it.source)) {
         assert!(
             !is_lecture(&format!("{text}\n## Vote: who wins?\n")),

@@ -7,15 +7,15 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-use glassraft_lessons::scene::{Scene, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, built_in_lessons};
 
 use super::built_in::play_on;
 
 /// One line for each pause.
 fn pauses() -> String {
     let mut lines = String::from("# lesson, system, pause, step, run, events, time in µs\n");
-    for lesson in built_in_scenes() {
-        for system in Scene::parse(lesson.source).unwrap().system_kinds() {
+    for lesson in built_in_lessons() {
+        for system in Lesson::parse(lesson.source).unwrap().systems() {
             let played = play_on(Some(*system), lesson.source, None).unwrap();
             for (number, pause) in (1..).zip(played.pauses()) {
                 let name = lesson.name;

@@ -1,8 +1,8 @@
 //! The questions of the built-in lessons are fair: without knowing Raft, a student does no better than chance.
 
-use glassraft_lessons::scene::PlayedQuestion;
+use glassraft_lessons::lesson::PlayedQuestion;
 
-use super::built_in::{play, scenes_of_one_system};
+use super::built_in::{lessons_of_one_system, play};
 
 /// The share of right answers by which a blind strategy may beat chance.
 const MAX_ADVANTAGE: f64 = 0.06;
@@ -34,7 +34,7 @@ fn has_reason(text: &str) -> bool {
 /// All questions, each with the name of its lesson.
 fn questions() -> Vec<(&'static str, PlayedQuestion)> {
     let mut all = Vec::new();
-    for lesson in scenes_of_one_system() {
+    for lesson in lessons_of_one_system() {
         let steps = play(lesson.source, None).unwrap().steps;
         let before = all.len();
         all.extend(

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::{env, fs};
 
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, LessonSource};
 use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_run::Run;
 use glassraft_share::{Position, TableStart, link};
@@ -264,12 +264,12 @@ fn each_recorded_run_opens_before_its_outcome() {
 #[test]
 fn each_lesson_plays_on_the_papers_raft() {
     for (label, fragment) in links() {
-        let Some(linked) = SceneSource::from_fragment(fragment) else {
+        let Some(linked) = LessonSource::from_fragment(fragment) else {
             continue;
         };
         let (source, pause) = linked.unwrap();
-        let scene = Scene::parse(source.text()).unwrap();
-        let mut player = ScenePlayer::new(scene).unwrap();
+        let lesson = Lesson::parse(source.text()).unwrap();
+        let mut player = LessonPlayer::new(lesson).unwrap();
         while !player.advance(|| false).unwrap() {}
         assert_eq!(player.run().setup().system, SystemKind::Raft, "{label}");
         // A step with a question pauses a second time, at its answer.

@@ -1,7 +1,9 @@
 //! A table of logs as the start of an address, a lesson or a task, and examples as lessons on real nodes.
 
 use glassraft_console::current_table;
-use glassraft_lessons::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
+use glassraft_lessons::lesson::{
+    BeatKind, ExampleScript, Lesson, LessonError, LessonPlayer, Repair, ViewKind,
+};
 use glassraft_lessons::task::Task;
 use glassraft_logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
 use glassraft_raft::Settings;
@@ -25,13 +27,13 @@ fn table(text: &str) -> Table {
     text.parse().unwrap()
 }
 
-fn play(lesson: &str) -> Result<ScenePlayer, SceneError> {
-    let mut player = ScenePlayer::new(Scene::parse(lesson)?)?;
+fn play(lesson: &str) -> Result<LessonPlayer, LessonError> {
+    let mut player = LessonPlayer::new(Lesson::parse(lesson)?)?;
     while !player.advance(|| false)? {}
     Ok(player)
 }
 
-fn lesson(settings: &str, steps: &[&str]) -> String {
+fn lesson_text(settings: &str, steps: &[&str]) -> String {
     let parts = steps
         .iter()
         .map(|lines| format!("## Step\n\n```console\n{lines}\n```\n"));
@@ -129,11 +131,11 @@ fn no_run_starts_from_a_bad_table() {
         let again = format!("again logs {text}\nexpect no leader");
         for (error, line) in [
             (
-                play(&lesson(&setting, &["expect no leader"])).unwrap_err(),
+                play(&lesson_text(&setting, &["expect no leader"])).unwrap_err(),
                 3,
             ),
             (
-                play(&lesson("system: raft", &["expect no leader", &again])).unwrap_err(),
+                play(&lesson_text("system: raft", &["expect no leader", &again])).unwrap_err(),
                 13,
             ),
             (Task::parse(&task(&setting)).unwrap_err(), 3),
@@ -149,7 +151,7 @@ fn no_run_starts_from_a_bad_table() {
 /// A lesson starts from its table with its settings, and `again` can change both.
 #[test]
 fn a_lesson_starts_from_a_table() {
-    let source = lesson(
+    let source = lesson_text(
         "settings: manual on\nlogs: |\n  S1: 1 2\n  S2: 1 2\n  S3: 1\nseed: 4",
         &[
             "expect logs = 12 12 1\nrun 10s\nexpect no leader\nstand n1\nexpect log n1 = 12",
@@ -157,10 +159,10 @@ fn a_lesson_starts_from_a_table() {
             "again logs 1 1 - - -; n2 leads term 2\nreplicate n5\nexpect logs = 1 1 - - 1",
         ],
     );
-    let scene = Scene::parse(&source).unwrap();
+    let lesson = Lesson::parse(&source).unwrap();
     assert_eq!(
-        (scene.system_kinds(), scene.picture(), scene.seed()),
-        (&[SystemKind::Raft][..], Some(Picture::Logs), 4)
+        (lesson.systems(), lesson.picture(), lesson.seed()),
+        (&[SystemKind::Raft][..], Some(ViewKind::Logs), 4)
     );
     play(&source).unwrap();
     for (settings, line, reason) in [
@@ -174,7 +176,7 @@ fn a_lesson_starts_from_a_table() {
             "not a setting of Raft",
         ),
     ] {
-        let in_lesson = Scene::parse(&lesson(settings, &["expect no leader"])).unwrap_err();
+        let in_lesson = Lesson::parse(&lesson_text(settings, &["expect no leader"])).unwrap_err();
         for error in [in_lesson, Task::parse(&task(settings)).unwrap_err()] {
             assert!(
                 error.line == line && error.reason.contains(reason),
@@ -207,9 +209,9 @@ fn lessons_and_tasks_change_rules() {
         "again break vote-for-any-log, keep-tail\nstand n1\nexpect leader n1",
     ];
     let changed = "logs: 111 12 12; n2 commit 2\nsettings: manual on break vote-for-longest-log";
-    play(&lesson(changed, &steps)).unwrap();
+    play(&lesson_text(changed, &steps)).unwrap();
     let of_both = "system: etcd, Raft\nsettings: break read-by-lease,forget-vote,vote-twice";
-    Scene::parse(&lesson(of_both, &["expect no leader"])).unwrap();
+    Lesson::parse(&lesson_text(of_both, &["expect no leader"])).unwrap();
     let cheat = "set break vote-for-any-log\nstand n3\nreplicate n1";
     for (allowed, is_solved) in [("story set", false), ("story break", true)] {
         let settings = format!("logs: 12 1 13\nsettings: manual on\nallow: {allowed}");
@@ -248,8 +250,8 @@ fn examples(table: &Table) -> Vec<Example> {
 }
 
 /// Plays an example as a lesson, whose `expect` lines compare the nodes with it.
-fn replay(table: &Table, example: &Example) -> Story {
-    let story = Story::of(example);
+fn replay(table: &Table, example: &Example) -> ExampleScript {
+    let story = ExampleScript::of(example);
     let source = story.lesson("Example", "", |beat| {
         (format!("{:?}", beat.kind()), "A caption.".to_owned())
     });

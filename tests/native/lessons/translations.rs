@@ -1,9 +1,11 @@
-//! Scenes in other languages, and links with a language.
+//! Lessons in other languages, and links with a language.
 
-use glassraft_lessons::scene::{PlayedScene, Scene, ScenePlayer, Translation, built_in_scenes};
+use glassraft_lessons::lesson::{
+    Lesson, LessonPlayer, PlayedLesson, Translation, built_in_lessons,
+};
 use glassraft_share::{link, read_session};
 
-const SCENE: &str = "---
+const LESSON: &str = "---
 title: A crash
 nodes: 3
 ---
@@ -20,22 +22,22 @@ expect leader {leader}
 ```
 ";
 
-fn play(source: &str) -> PlayedScene {
-    let mut player = ScenePlayer::new(Scene::parse(source).unwrap()).unwrap();
+fn play(source: &str) -> PlayedLesson {
+    let mut player = LessonPlayer::new(Lesson::parse(source).unwrap()).unwrap();
     while !player.advance(|| false).unwrap() {}
     player.into_played().1
 }
 
 #[test]
-fn a_played_scene_is_translated_with_its_facts_and_back() {
-    let mut scene = play(SCENE);
-    let texts = |played: &PlayedScene| {
+fn a_played_lesson_is_translated_with_its_facts_and_back() {
+    let mut lesson = play(LESSON);
+    let texts = |played: &PlayedLesson| {
         let all = [&played.title]
             .into_iter()
             .chain(&played.steps[0].part.text);
         all.map(ToString::to_string).collect::<Vec<_>>()
     };
-    let english = texts(&scene);
+    let english = texts(&lesson);
     let (followers, leader) = english[1].split_once(" follow ").unwrap();
     let german = [
         ("A crash", "Ein Absturz"),
@@ -45,29 +47,29 @@ fn a_played_scene_is_translated_with_its_facts_and_back() {
         ),
         ("Nobody had translated this.", "Das ist veraltet."),
     ];
-    scene.translate(&Translation::new(german, |words| words.join(" und ")));
+    lesson.translate(&Translation::new(german, |words| words.join(" und ")));
     let led = format!(
         "{} führt {}.",
         &leader[..2],
         followers.replace("and", "und")
     );
     assert_eq!(
-        texts(&scene),
+        texts(&lesson),
         ["Ein Absturz", &led, "Nobody has translated this."]
     );
-    assert_eq!(scene.title.original(), "A crash");
-    scene.translate(&Translation::new([], |words| words.join(" and ")));
-    assert_eq!(texts(&scene), english);
+    assert_eq!(lesson.title.original(), "A crash");
+    lesson.translate(&Translation::new([], |words| words.join(" and ")));
+    assert_eq!(texts(&lesson), english);
 }
 
-/// The test for stale translations knows only the texts that a scene lists.
+/// The test for stale translations knows only the texts that a lesson lists.
 #[test]
-fn a_scene_lists_each_text_that_is_translated() {
-    let source = built_in_scenes()
+fn a_lesson_lists_each_text_that_is_translated() {
+    let source = built_in_lessons()
         .find(|it| it.name == "the-leader-dies")
         .unwrap()
         .source;
-    let listed = Scene::parse(source).unwrap().texts();
+    let listed = Lesson::parse(source).unwrap().texts();
     let is_text = |line: &&str| !line.is_empty() && *line != "---";
     let outside = source.split("```").step_by(2).flat_map(str::lines);
     // `minutes`, `paper`, `nodes`, `seed` and `audience` are no texts.

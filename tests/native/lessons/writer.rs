@@ -1,8 +1,8 @@
 //! Generated lessons are read back as they were written.
 
 use glassraft_lessons::lecture::{Content, Lecture};
-use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
-use glassraft_lessons::scene::{PlayedQuestion, Scene, ScenePlayer, Span, SpanStyle, Text};
+use glassraft_lessons::lesson::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, PlayedQuestion, Span, SpanStyle, Text};
 use glassraft_lessons::task::Task;
 
 /// A question whose wording is also that of both answers, of the reason against the first and of the explanation.
@@ -19,8 +19,8 @@ fn question_with(markdown: &str) -> LessonWriter {
 }
 
 fn played_question(source: &str) -> PlayedQuestion {
-    let scene = Scene::parse(source).unwrap_or_else(|error| panic!("{error} in {source}"));
-    let mut player = ScenePlayer::new(scene).unwrap();
+    let lesson = Lesson::parse(source).unwrap_or_else(|error| panic!("{error} in {source}"));
+    let mut player = LessonPlayer::new(lesson).unwrap();
     while !player.advance(|| false).unwrap() {}
     player.steps()[0].question.clone().unwrap()
 }
@@ -75,10 +75,10 @@ fn an_escaped_text_is_read_back_in_every_style() {
 fn settings_and_headings_stay_on_their_lines() {
     let mut lesson = LessonWriter::new("A\nseed: 8", &[("seed", "7"), ("remember", "B\nseed: 9")]);
     lesson.step("C\n## D", "E", "expect no leader");
-    let scene = Scene::parse(&lesson.finish()).unwrap();
-    let texts = Vec::from_iter(scene.texts().iter().map(Text::to_string));
+    let parsed = Lesson::parse(&lesson.finish()).unwrap();
+    let texts = Vec::from_iter(parsed.texts().iter().map(Text::to_string));
     assert_eq!(texts, ["A seed: 8", "C ## D", "E", "B seed: 9"]);
-    assert_eq!((scene.seed(), scene.step_count()), (7, 1));
+    assert_eq!((parsed.seed(), parsed.step_count()), (7, 1));
 }
 
 /// The blocks that make a lesson also make a task.

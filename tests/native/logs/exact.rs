@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::writer::{LessonWriter, manual_start};
-use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
+use glassraft_lessons::lesson::writer::{LessonWriter, manual_start};
+use glassraft_lessons::lesson::{ExampleScript, Lesson, LessonPlayer, replayed_answers};
 use glassraft_logs::{Answers, Effort, Possibility, Property, Row, Survival, Table};
 use glassraft_raft::Settings;
 use glassraft_run::Run;
@@ -33,7 +33,7 @@ fn table_of(run: &Run, first_index: u64) -> Table {
 }
 
 fn play(lesson: &str, first_index: u64) -> Table {
-    let mut player = ScenePlayer::new(Scene::parse(lesson).unwrap()).unwrap();
+    let mut player = LessonPlayer::new(Lesson::parse(lesson).unwrap()).unwrap();
     while !player
         .advance(|| false)
         .unwrap_or_else(|error| panic!("{error}\n{lesson}"))
@@ -147,7 +147,7 @@ fn the_lesson_of_a_history_ends_in_the_table() {
         let Possibility::Yes(history) = answers.possible() else {
             panic!("{text}: {:?}", answers.possible());
         };
-        let lesson = Story::of(history.example()).lesson("History", "", |_| {
+        let lesson = ExampleScript::of(history.example()).lesson("History", "", |_| {
             ("A step".to_owned(), "A caption.".to_owned())
         });
         let end = play(&lesson, asked.first_index());

@@ -1,6 +1,6 @@
 //! A table is read as it was meant: no node is invented, and no setting goes to another node.
 
-use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::lesson::replayed_answers;
 use glassraft_logs::{Effort, Possibility, Table};
 
 use super::reading::dice;

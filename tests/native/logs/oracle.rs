@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explore::{Bounds, Budget, Ending, Search, SearchProblem};
-use glassraft_lessons::scene::{Beat, Story, replayed_answers};
+use glassraft_lessons::lesson::{Beat, ExampleScript, replayed_answers};
 use glassraft_logs::{Answers, Effort, Possibility, Row, Table};
 use glassraft_raft::RuleChanges;
 use glassraft_tests::chaos::Dice;
@@ -125,7 +125,7 @@ fn checked_answer(table: &Table, is_reached: bool) -> &'static str {
     match answers.possible() {
         Possibility::Yes(history) => {
             // The search delays one message at a time, so only the replay can confirm a history that delays two.
-            let lines: String = Story::of(history.example())
+            let lines: String = ExampleScript::of(history.example())
                 .beats()
                 .iter()
                 .map(Beat::lines)

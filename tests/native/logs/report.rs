@@ -1,7 +1,7 @@
 //! The report and the storyboards that the app and the program lay out.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{Beat, Story};
+use glassraft_lessons::lesson::{Beat, ExampleScript};
 use glassraft_lessons::what_if::{Answered, Asked, Chance, Pace, Reach, RepairKind, Report};
 use glassraft_logs::{Cell, Fate, Passage, Sentence};
 
@@ -90,7 +90,7 @@ fn a_storyboard_and_its_lesson_tell_the_same() {
     assert_eq!((brief.len(), roomy.len()), (1, 3));
     assert_eq!(brief[0].sentences[0], Sentence::Restarts(vec![cell.node]));
     assert_eq!(brief[0].sentences.last(), Some(&Sentence::Kept));
-    let story = Story::of(&example);
+    let story = ExampleScript::of(&example);
     assert_eq!(story.beats().len(), roomy.len());
     for (beat, panel) in story.beats().iter().zip(roomy) {
         let caption = answered.caption(asked, &example, beat);
@@ -117,7 +117,7 @@ fn every_history_has_passages_that_end_in_its_table() {
             let end = panels.pop().unwrap().nodes.into_iter().map(|own| own.log);
             assert_eq!(Vec::from_iter(end), logs_of(&answered.table), "{text}");
         }
-        let story = Story::of(&example);
+        let story = ExampleScript::of(&example);
         let played = story.beats().iter().flat_map(Beat::passages);
         assert!(played.eq(0..example.passages().len()), "{text}");
     }

@@ -1,7 +1,7 @@
 //! Tables with configurations, snapshots, matchIndex, lastApplied and candidates.
 
 use glassraft_base::Wording;
-use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
+use glassraft_lessons::lesson::{ExampleScript, Lesson, LessonPlayer, replayed_answers};
 use glassraft_logs::{
     Answers, Effort, Example, Fate, Possibility, Property, Sentence, Table, Verdict,
 };
@@ -208,11 +208,11 @@ fn joined(sentences: &[Wording]) -> String {
 
 /// The lesson checks the logs after each step.
 fn play(example: &Example) -> Result<(), String> {
-    let lesson = Story::of(example).lesson("Example", "", |_| {
+    let lesson = ExampleScript::of(example).lesson("Example", "", |_| {
         ("A step".to_owned(), "A caption.".to_owned())
     });
     let mut player =
-        ScenePlayer::new(Scene::parse(&lesson).map_err(|error| format!("{error}\n{lesson}"))?)
+        LessonPlayer::new(Lesson::parse(&lesson).map_err(|error| format!("{error}\n{lesson}"))?)
             .unwrap();
     while !player
         .advance(|| false)

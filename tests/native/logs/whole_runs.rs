@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::lesson::replayed_answers;
 use glassraft_logs::{Answers, Cell, Effort, Fate, Possibility, Row, Table};
 use glassraft_raft::Settings;
 use glassraft_run::Run;

@@ -3,7 +3,7 @@
 use glassraft_explore::{
     Bounds, Budget, Ending, Goal, Job, Outcome, Search, SearchProblem, Way, unseen,
 };
-use glassraft_lessons::harm::{Harm, PlayedScript, Script};
+use glassraft_lessons::harm::{ChangeVerdict, PlayedScript, Script};
 use glassraft_lessons::search::{around_known_run, question_about};
 use glassraft_logs::Table;
 use glassraft_raft::RuleChanges;
@@ -89,8 +89,8 @@ fn assert_violates(way: &Way, changes: RuleChanges, property: Promise) {
 fn unsafe_changes() -> impl Iterator<Item = (RuleChange, Promise)> {
     RuleChange::ALL
         .iter()
-        .filter_map(|&change| match Harm::of(change) {
-            Harm::Safety(property)
+        .filter_map(|&change| match ChangeVerdict::of(change) {
+            ChangeVerdict::Safety(property)
                 if !matches!(property, Promise::Linearizability | Promise::PersistentVote) =>
             {
                 Some((change, property))
@@ -160,7 +160,7 @@ fn changes_for_clients_are_not_taken_for_safe() {
         let is_seen = unseen(RuleChanges::default().with(change)).is_empty();
         assert_eq!(
             is_seen,
-            Harm::of(change) != Harm::Safety(Promise::Linearizability),
+            ChangeVerdict::of(change) != ChangeVerdict::Safety(Promise::Linearizability),
             "{change}"
         );
     }

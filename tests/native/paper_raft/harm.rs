@@ -1,6 +1,6 @@
 //! The verdicts on the changes to the paper's Raft, and the scripts that show their harm.
 
-use glassraft_lessons::harm::{Comparison, Harm, Script, conditions, has_task};
+use glassraft_lessons::harm::{ChangeVerdict, Comparison, Script, conditions, has_task};
 use glassraft_lessons::search::question_about;
 use glassraft_raft::RuleChanges;
 use glassraft_run::check::RunObserver;
@@ -13,9 +13,9 @@ use glassraft_world::promises::Promise;
 
 const RUNS: &str = include_str!("../../../core/teaching/lessons/src/harm/runs.txt");
 
-fn harmful() -> impl Iterator<Item = (RuleChange, Harm, Script)> {
+fn harmful() -> impl Iterator<Item = (RuleChange, ChangeVerdict, Script)> {
     let all = RuleChange::ALL.iter().copied();
-    all.filter_map(|change| Some((change, Harm::of(change), Script::of(change)?)))
+    all.filter_map(|change| Some((change, ChangeVerdict::of(change), Script::of(change)?)))
 }
 
 fn script(table: &str, steps: &[&str]) -> Script {
@@ -28,11 +28,15 @@ fn script(table: &str, steps: &[&str]) -> Script {
 fn each_change_has_a_verdict_and_each_harmful_one_a_script() {
     for &change in RuleChange::ALL {
         let is_harmless = RUNS.lines().any(|line| line == format!("{change}: none"));
-        assert_eq!(Harm::of(change) == Harm::NotFound, is_harmless, "{change}");
+        assert_eq!(
+            ChangeVerdict::of(change) == ChangeVerdict::NotFound,
+            is_harmless,
+            "{change}"
+        );
         assert_eq!(Script::of(change).is_none(), is_harmless, "{change}");
-        let sentences = match Harm::of(change) {
-            Harm::Progress | Harm::Safety(Promise::PersistentVote) => 1,
-            Harm::Safety(_) => 0,
+        let sentences = match ChangeVerdict::of(change) {
+            ChangeVerdict::Progress | ChangeVerdict::Safety(Promise::PersistentVote) => 1,
+            ChangeVerdict::Safety(_) => 0,
             _ => 2,
         };
         assert_eq!(
@@ -84,12 +88,15 @@ fn each_script_does_its_harm_only_with_its_change() {
             return Some(format!("{change}: no step goes differently"));
         };
         let is_named = match harm {
-            Harm::Safety(promise) => !both.changed.observer().verdict(promise).is_held(),
-            Harm::Time => both.changed.success_after_us() > both.correct.success_after_us(),
+            ChangeVerdict::Safety(promise) => !both.changed.observer().verdict(promise).is_held(),
+            ChangeVerdict::Time => {
+                both.changed.success_after_us() > both.correct.success_after_us()
+            }
             _ => true,
         };
         let is_safe = both.correct.observer().violations() == 0
-            && (matches!(harm, Harm::Safety(_)) || both.changed.observer().violations() == 0);
+            && (matches!(harm, ChangeVerdict::Safety(_))
+                || both.changed.observer().violations() == 0);
         let outputs = both.changed.steps().iter().map(|step| &*step.output);
         (!(is_named && is_safe && shows(&script, change, harm))).then(|| {
             let found = violated(&both.changed);
@@ -116,22 +123,22 @@ fn no_script_can_lose_a_step_or_a_node() {
 /// Long logs, configurations, snapshots, slow links, one-way cuts and unequal clocks bring out nothing worse.
 #[test]
 fn no_hardship_makes_a_mild_change_worse_than_its_verdict() {
-    try_hardships(16, &[Harm::Time, Harm::NotFound]);
+    try_hardships(16, &[ChangeVerdict::Time, ChangeVerdict::NotFound]);
 }
 
 #[test]
 fn no_hardship_turns_a_standstill_into_a_violation() {
-    try_hardships(8, &[Harm::Progress]);
+    try_hardships(8, &[ChangeVerdict::Progress]);
 }
 
-fn try_hardships(count: usize, verdicts: &[Harm]) {
+fn try_hardships(count: usize, verdicts: &[ChangeVerdict]) {
     let all = trials();
     let changes = RuleChange::ALL
         .iter()
-        .filter(|change| verdicts.contains(&Harm::of(**change)));
+        .filter(|change| verdicts.contains(&ChangeVerdict::of(**change)));
     let cases = changes.flat_map(|change| all.iter().map(move |trial| (*change, trial)));
     for (change, trial) in sample(count, cases) {
-        let found = worse_than(Harm::of(change), change, trial);
+        let found = worse_than(ChangeVerdict::of(change), change, trial);
         assert_eq!(
             found,
             None,
@@ -175,8 +182,8 @@ fn hardships_stop_changes_that_work_in_a_calm_cluster() {
         let calm = script(table, &[Script::WRITE]);
         let hard = script(table, &[lines, &[Script::WRITE]].concat());
         assert!(all.contains(&calm) && all.contains(&hard), "{change}");
-        let found = [calm, hard].map(|trial| worse_than(Harm::Time, change, &trial));
-        assert_eq!(found, [None, Some(Harm::Progress)], "{change}");
+        let found = [calm, hard].map(|trial| worse_than(ChangeVerdict::Time, change, &trial));
+        assert_eq!(found, [None, Some(ChangeVerdict::Progress)], "{change}");
     }
 }
 
@@ -204,7 +211,7 @@ fn the_harm_shows_on_larger_tables() {
         "2 2 -; n1 commit 1",
         &["kill n2; restart n2", "stand n3 asks n2"],
     );
-    let harm = Harm::Safety(Promise::LeaderCompleteness);
+    let harm = ChangeVerdict::Safety(Promise::LeaderCompleteness);
     assert!(shows(&lost_tail, RuleChange::ForgetLastEntry, harm));
 }
 
@@ -257,7 +264,7 @@ fn the_manual_lists_each_verdict() {
     let mut missing = Vec::new();
     for &change in RuleChange::ALL {
         let name = format!("`{change}`");
-        let start = format!("| {} |", Harm::of(change));
+        let start = format!("| {} |", ChangeVerdict::of(change));
         let rows = Vec::from_iter(tables.lines().filter(|line| line.contains(&name)));
         if rows.len() != 1 || !rows[0].starts_with(&start) {
             missing.push(format!("{start} {name}"));

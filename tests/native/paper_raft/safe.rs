@@ -5,7 +5,7 @@ use std::path::Path;
 use std::{env, fs};
 
 use glassraft_explore::{Bounds, Budget, Ending, Search, SearchProblem, unseen, untimed};
-use glassraft_lessons::harm::{Harm, Searched};
+use glassraft_lessons::harm::{ChangeVerdict, Searched};
 use glassraft_raft::RuleChanges;
 use glassraft_sample::{is_full, report, sample};
 use glassraft_world::orders::RuleChange;
@@ -39,7 +39,7 @@ const HEADING: &str = "\
 fn safe_changes() -> RuleChanges {
     let all = RuleChange::ALL.iter().copied();
     let safe: RuleChanges = all
-        .filter(|change| !matches!(Harm::of(*change), Harm::Safety(_)))
+        .filter(|change| !matches!(ChangeVerdict::of(*change), ChangeVerdict::Safety(_)))
         .collect();
     unseen(safe).iter().fold(safe, RuleChanges::without)
 }

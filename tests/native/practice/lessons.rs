@@ -1,7 +1,7 @@
 //! Each question plays as a lesson, whose `expect` lines compare the real nodes with its answer.
 
 use glassraft_base::Wording;
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use glassraft_practice::LessonForm;
 use glassraft_sample::sample_size;
 

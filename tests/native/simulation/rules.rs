@@ -1,12 +1,12 @@
 //! The rules that nodes can break: which promise each one protects.
 //!
-//! Each scene about a rule is played, with the rule broken. Then its actions are repeated at the same
+//! Each lesson about a rule is played, with the rule broken. Then its actions are repeated at the same
 //! times, with the same seed, by nodes that keep the rule.
 
 use std::collections::BTreeSet;
 
 use glassraft_base::{BrokenRule, BrokenRules, NodeOptions};
-use glassraft_lessons::scene::{BuiltInScene, Scene, ScenePlayer, built_in_scenes};
+use glassraft_lessons::lesson::{BuiltInLesson, Lesson, LessonPlayer, built_in_lessons};
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Recording, Run};
 use glassraft_share::{Start, link};
@@ -33,10 +33,10 @@ fn broken_promises(recording: &Recording) -> BTreeSet<Promise> {
     broken.map(|(promise, _)| promise).collect()
 }
 
-fn scene_of(rule: BrokenRule) -> &'static BuiltInScene {
+fn lesson_of(rule: BrokenRule) -> &'static BuiltInLesson {
     let name = format!("break-{}", rule.name());
-    let scene = built_in_scenes().find(|scene| scene.name == name);
-    scene.unwrap_or_else(|| panic!("there is no scene {name}"))
+    let lesson = built_in_lessons().find(|lesson| lesson.name == name);
+    lesson.unwrap_or_else(|| panic!("there is no lesson {name}"))
 }
 
 /// The console, its help and the documentation know every rule.
@@ -110,9 +110,9 @@ fn each_rule_protects_a_promise() {
         (BrokenRule::DropWatchEvent, Promise::ReliableWatch),
         (BrokenRule::ForgetLeases, Promise::LeaseLifetime),
     ] {
-        let scene = Scene::parse(scene_of(rule).source).expect("the scene is valid");
-        let mut player = ScenePlayer::new(scene).expect("the scene is valid");
-        while !player.advance(|| true).expect("the scene holds") {}
+        let lesson = Lesson::parse(lesson_of(rule).source).expect("the lesson is valid");
+        let mut player = LessonPlayer::new(lesson).expect("the lesson is valid");
+        while !player.advance(|| true).expect("the lesson holds") {}
         let mut recording = player.into_played().0.recording().clone();
         let rules: Vec<_> = recording.setup.options.all_broken_rules().iter().collect();
         assert_eq!(rules, [rule]);

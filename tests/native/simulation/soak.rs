@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::Role;
-use glassraft_lessons::scene::Scene;
+use glassraft_lessons::lesson::Lesson;
 use glassraft_run::check::RunObserver;
 use glassraft_run::soak::{
     FaultPlan, PlanOptions, SoakOptions, check_recovery, shrink, soak as soak_system,
@@ -342,7 +342,7 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
 }
 
 #[test]
-fn faults_for_programs_are_a_scene() {
+fn faults_for_programs_are_a_lesson() {
     for seed in 0..200 {
         let nodes = 1 + u8::try_from(seed % 7).expect("it is small");
         let exercise = Exercise::ALL.get((seed % 8) as usize).copied();
@@ -356,7 +356,7 @@ fn faults_for_programs_are_a_scene() {
                 ..PlanOptions::default()
             },
         );
-        let scene = Scene::parse_on(&plan.to_string(), Some(SystemKind::Maelstrom));
-        assert!(scene.is_ok(), "seed {seed}: {scene:?}\n{plan}");
+        let lesson = Lesson::parse_on(&plan.to_string(), Some(SystemKind::Maelstrom));
+        assert!(lesson.is_ok(), "seed {seed}: {lesson:?}\n{plan}");
     }
 }

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use glassraft_assignments::homework::{Marking, Verdict};
-use glassraft_lessons::scene::{SpanStyle, Text, built_in_scenes};
-use glassraft_lessons::task::{built_in_tasks, deeds_of, is_task};
+use glassraft_lessons::lesson::{SpanStyle, Text, built_in_lessons};
+use glassraft_lessons::task::{built_in_tasks, is_task, student_actions_of};
 use glassraft_sample::sample;
 
 use super::{address, attempt, source, task};
@@ -21,8 +21,12 @@ fn each_task_is_solved_by_its_solution_and_by_its_link() {
         let judge = &played.judge;
         println!("{name}, seed {}", recording.seed);
         let solved = judge.solved().expect("the check has passed");
-        let texts: Vec<&str> = judge.deeds().iter().map(|deed| &*deed.text).collect();
-        assert_eq!(deeds_of(recording, judge.task()), texts, "{name}");
+        let texts: Vec<&str> = judge
+            .student_actions()
+            .iter()
+            .map(|student_action| &*student_action.text)
+            .collect();
+        assert_eq!(student_actions_of(recording, judge.task()), texts, "{name}");
         let why: usize = solved.why.iter().map(chars).sum();
         assert!(why <= 300, "{name}: the reason has {why} characters");
 
@@ -88,9 +92,9 @@ fn every_file_is_a_built_in_task_and_is_listed() {
 }
 
 #[test]
-fn tasks_and_scenes_are_told_apart() {
+fn tasks_and_lessons_are_told_apart() {
     assert!(built_in_tasks().all(|task| is_task(task.source)));
-    assert!(!built_in_scenes().any(|scene| is_task(scene.source)));
+    assert!(!built_in_lessons().any(|lesson| is_task(lesson.source)));
 }
 
 /// The task, lines that nearly solve it or miss its point, and a part of what the judge says.

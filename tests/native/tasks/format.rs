@@ -1,13 +1,13 @@
 //! The file of a task, and links to it.
 
 use glassraft_base::Behaviour;
-use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::task::{Task, TaskSource, is_task};
 use glassraft_world::SystemKind;
 
 use super::{attempt, source, task, text_with_goal};
 
-fn check(text: &str) -> Result<(), SceneError> {
+fn check(text: &str) -> Result<(), LessonError> {
     Task::parse(text)?.check().map(drop)
 }
 
@@ -104,10 +104,7 @@ fn the_system_can_follow_the_other_settings() {
     let text = text_with_goal("no leader").replace("nodes: 3", "nodes: 4\nsystem: Consul");
     let read = Task::parse(&text).expect("the task is valid");
     let (run, _) = read.prepare().expect("the task is valid");
-    assert_eq!(
-        (read.system_kind(), run.setup().nodes),
-        (SystemKind::Consul, 4)
-    );
+    assert_eq!((read.system(), run.setup().nodes), (SystemKind::Consul, 4));
 }
 
 #[test]

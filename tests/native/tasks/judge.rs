@@ -37,14 +37,17 @@ fn the_result_does_not_depend_on_how_the_calls_are_cut() {
 }
 
 #[test]
-fn the_goals_and_deeds_of_every_moment_are_known() {
+fn the_goals_and_actions_of_every_moment_are_known() {
     let lines =
         "kill n4 n5; etcdctl put /shelf/4 emma; partition n1 n2 | n3; etcdctl put /shelf/4 ubik";
     let judge = attempt(&task("two-crashes"), lines).judge;
-    let deeds = judge.deeds();
-    let told = deeds.iter().map(|deed| {
-        let outcome = deed.outcome.as_ref();
-        (&*deed.text, outcome.map(|(is_ok, text)| (*is_ok, &**text)))
+    let student_actions = judge.student_actions();
+    let told = student_actions.iter().map(|student_action| {
+        let outcome = student_action.outcome.as_ref();
+        (
+            &*student_action.text,
+            outcome.map(|(is_ok, text)| (*is_ok, &**text)),
+        )
     });
     let expected = [
         ("crash n4", None),
@@ -55,7 +58,7 @@ fn the_goals_and_deeds_of_every_moment_are_known() {
     ];
     assert_eq!(told.collect::<Vec<_>>(), expected);
 
-    let cut = deeds[3].moment;
+    let cut = student_actions[3].moment;
     let before = judge.goals_at(cut.events - 1, cut.at);
     let seen: Vec<_> = before
         .iter()
@@ -86,7 +89,11 @@ fn the_goals_and_deeds_of_every_moment_are_known() {
 fn one_command_on_many_links_is_one_deed() {
     let lines = "cut n3; heal n3 n4; cut n2,n4 > n1; link all loss 1%";
     let judge = attempt(&task("three-leaders"), lines).judge;
-    let texts: Vec<&str> = judge.deeds().iter().map(|deed| &*deed.text).collect();
+    let texts: Vec<&str> = judge
+        .student_actions()
+        .iter()
+        .map(|student_action| &*student_action.text)
+        .collect();
     let expected = [
         "cut n3 – n1 n2 n4 n5",
         "heal n3 – n4",
@@ -103,9 +110,9 @@ fn the_session_of_a_client_is_no_deed() {
         "n1$ SET a b; n1$ GET a; n2$ SET a c",
     )
     .judge;
-    let told = judge.deeds().iter().map(|deed| {
-        let heard = deed.outcome.as_ref().map_or("", |(_, text)| text);
-        format!("{}: {heard}", deed.text)
+    let told = judge.student_actions().iter().map(|student_action| {
+        let heard = student_action.outcome.as_ref().map_or("", |(_, text)| text);
+        format!("{}: {heard}", student_action.text)
     });
     let expected = [
         "write b at n1: OK",
@@ -223,5 +230,8 @@ fn the_judge_gives_up_beyond_its_limits() {
         run.advance(run.now() + 10_000_000);
     }
     late.observe(&run);
-    assert!(late.has_given_up() && late.deeds().is_empty(), "seed 7");
+    assert!(
+        late.has_given_up() && late.student_actions().is_empty(),
+        "seed 7"
+    );
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_lessons::scene::Translation;
+use glassraft_lessons::lesson::Translation;
 use glassraft_lessons::task::{Task, built_in_tasks};
 use glassraft_run::Recording;
 use glassraft_sample::{sample, sample_size};

@@ -1,6 +1,6 @@
 //! Hard conditions under which a change to the paper's Raft may do more harm than it does in a calm cluster.
 
-use glassraft_lessons::harm::{Harm, PlayedScript, Script};
+use glassraft_lessons::harm::{ChangeVerdict, PlayedScript, Script};
 use glassraft_raft::RuleChanges;
 use glassraft_world::orders::RuleChange;
 
@@ -56,7 +56,11 @@ pub fn trials() -> Vec<Script> {
 
 /// The harm that a change does in a trial, if it is worse than this verdict.
 #[must_use]
-pub fn worse_than(verdict: Harm, change: RuleChange, trial: &Script) -> Option<Harm> {
+pub fn worse_than(
+    verdict: ChangeVerdict,
+    change: RuleChange,
+    trial: &Script,
+) -> Option<ChangeVerdict> {
     let changed = |seed| play(trial, RuleChanges::from_iter([change]), seed);
     let correct_us = |seed| play(trial, RuleChanges::default(), seed).success_after_us();
     let is_stopped = |seed| correct_us(seed).is_some() && stays_stuck(changed(seed));
@@ -65,11 +69,12 @@ pub fn worse_than(verdict: Harm, change: RuleChange, trial: &Script) -> Option<H
         correct_us(seed).is_some_and(|usual| changed_us.is_none_or(|time| time * 5 > usual * 6))
     };
     if let Some(promise) = violated(&changed(Script::SEED)) {
-        Some(Harm::Safety(promise))
-    } else if verdict != Harm::Progress && (1..=SEEDS).all(is_stopped) {
-        Some(Harm::Progress)
+        Some(ChangeVerdict::Safety(promise))
+    } else if verdict != ChangeVerdict::Progress && (1..=SEEDS).all(is_stopped) {
+        Some(ChangeVerdict::Progress)
     } else {
-        (verdict == Harm::NotFound && (1..=SEEDS).all(is_slower)).then_some(Harm::Time)
+        (verdict == ChangeVerdict::NotFound && (1..=SEEDS).all(is_slower))
+            .then_some(ChangeVerdict::Time)
     }
 }
 

@@ -1,7 +1,7 @@
 //! When a script shows the harm of a change to the paper's Raft, and how it can be made smaller.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::harm::{Harm, PlayedScript, Script};
+use glassraft_lessons::harm::{ChangeVerdict, PlayedScript, Script};
 use glassraft_logs::{Answers, Possibility, Row, Table};
 use glassraft_raft::RuleChanges;
 use glassraft_world::orders::RuleChange;
@@ -61,7 +61,7 @@ pub fn stays_stuck(mut played: PlayedScript) -> bool {
 /// Whether nodes with the change come to this kind of harm, and correct nodes do not. Any property will do for safety,
 /// and a write must take at least a fifth longer to cost time.
 #[must_use]
-pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
+pub fn shows(script: &Script, change: RuleChange, harm: ChangeVerdict) -> bool {
     let none = RuleChanges::default();
     let only = RuleChanges::from_iter([change]);
     let holds = |changes, condition: &dyn Fn(&PlayedScript) -> bool| {
@@ -70,18 +70,18 @@ pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
     };
     let writes = script.steps().last().is_some_and(|it| it == Script::WRITE);
     let is_shown = match harm {
-        Harm::Safety(promise @ Promise::PersistentVote) => {
+        ChangeVerdict::Safety(promise @ Promise::PersistentVote) => {
             let is_held = |played: &PlayedScript| played.observer().verdict(promise).is_held();
             holds(only, &|played| !is_held(played)) && holds(none, &is_held)
         }
-        Harm::Safety(_) => {
+        ChangeVerdict::Safety(_) => {
             holds(only, &|it| violated(it).is_some()) && holds(none, &|it| violated(it).is_none())
         }
-        Harm::Progress if writes => {
+        ChangeVerdict::Progress if writes => {
             script.play(only, Script::SEED).is_ok_and(stays_stuck)
                 && holds(none, &|it| it.success_after_us().is_some())
         }
-        Harm::Time if writes => mean_time_us(script, only)
+        ChangeVerdict::Time if writes => mean_time_us(script, only)
             .zip(mean_time_us(script, none))
             .is_some_and(|(changed, correct)| changed * 5 > correct * 6),
         _ => false,
@@ -91,7 +91,7 @@ pub fn shows(script: &Script, change: RuleChange, harm: Harm) -> bool {
 
 /// The script without one of its nodes or one of its steps, if that still shows the harm.
 #[must_use]
-pub fn smaller(script: &Script, change: RuleChange, harm: Harm) -> Option<Script> {
+pub fn smaller(script: &Script, change: RuleChange, harm: ChangeVerdict) -> Option<Script> {
     let start = script.start();
     let steps = script.steps();
     let without_step = (0..steps.len()).map(|gone| {

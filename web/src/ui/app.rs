@@ -204,7 +204,7 @@ fn Page() -> Html {
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
             data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
-            data-scene={has_lesson.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
+            data-lesson={has_lesson.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             <InLanguage>{ content }{ outline }{ search }</InLanguage>
             <Blank />
             <Speaker />
@@ -270,7 +270,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
 const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .buttons button, .node, .to-peer, .answer, \
-    .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
+    .lesson-buttons button, .lesson-text, .story, .broken-promise button, .key-line button, \
     .tabs button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain .variables, \
     .button-row button, .time-tools button, .program-output button, .headline .broken, \

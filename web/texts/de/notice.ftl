@@ -22,8 +22,8 @@ foreign-file = Diese Datei enthält weder einen Lauf noch eine Lektion, eine Auf
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Dieser Lauf stammt aus einer früheren Version von Glassraft. Manche seiner Anfragen werden jetzt anders beantwortet, er kann also anders verlaufen.
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = Diese Lektion lässt sich nicht abspielen. Zeile { $line }: { $reason }.
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = Diese Lektion lässt sich nicht abspielen. Zeile { $line }: { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Diese Aufgabe lässt sich nicht öffnen. Zeile { $line }: { $reason }.

@@ -11,7 +11,7 @@ unreadable-file = The browser could not read this file.
 incomplete-file = This file is incomplete, because it ends in the middle of its content. Save or download it again.
 foreign-file = This file holds no run, lesson, task or progress that Glassraft could open. Exported pictures and events are meant for other programs.
 older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
-bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
 bad-task = This task cannot be opened. Line { $line }: { $reason }.
 lesson-changed = The lesson has changed since this run was made in it, so the run is shown on its own.
 

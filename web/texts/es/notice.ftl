@@ -22,8 +22,8 @@ foreign-file = Este archivo no contiene ninguna ejecución, lección, tarea ni p
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Esta ejecución se grabó con una versión anterior de Glassraft. En esta versión, algunas de sus peticiones reciben otras respuestas, así que puede desarrollarse de otro modo.
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = No se puede reproducir esta lección. Línea { $line }: { $reason }.
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = No se puede reproducir esta lección. Línea { $line }: { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = No se puede abrir esta tarea. Línea { $line }: { $reason }.

@@ -22,8 +22,8 @@ foreign-file = Ce fichier ne contient ni exécution, ni leçon, ni défi, ni pro
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Cette exécution a été enregistrée par une version antérieure de Glassraft. Certaines de ses requêtes reçoivent une autre réponse dans cette version ; elle peut donc se dérouler autrement.
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = Impossible de jouer cette leçon. Ligne { $line } : { $reason }.
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = Impossible de jouer cette leçon. Ligne { $line } : { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Impossible d’ouvrir cet exercice. Ligne { $line } : { $reason }.

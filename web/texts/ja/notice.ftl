@@ -22,8 +22,8 @@ foreign-file = このファイルには、Glassraft で開ける実行、レッ�
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = この実行は以前のバージョンのGlassraftで記録されました。このバージョンでは一部の要求への応答が異なるため、展開が変わることがあります。
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = このレッスンは再生できません。{ $line }行目：{ $reason }。
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = このレッスンは再生できません。{ $line }行目：{ $reason }。
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = この課題は開けません。{ $line }行目：{ $reason }。

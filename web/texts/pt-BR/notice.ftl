@@ -22,8 +22,8 @@ foreign-file = Este arquivo não contém execução, lição, tarefa nem progres
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = Esta execução foi registrada por uma versão anterior do Glassraft. Nesta versão, algumas requisições recebem outras respostas, então ela pode se desenrolar de outro modo.
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = Não é possível rodar esta lição. Linha { $line }: { $reason }.
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = Não é possível rodar esta lição. Linha { $line }: { $reason }.
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = Não é possível abrir esta tarefa. Linha { $line }: { $reason }.

@@ -22,8 +22,8 @@ foreign-file = 此文件不含 Glassraft 能打开的运行、课程、任务或
 # older-run = This run was recorded by an earlier version of Glassraft. Some of its requests get different responses in this version, so it may unfold differently.
 older-run = 这次运行是用较早版本的 Glassraft 记录的。其中有些请求在当前版本中会得到不同的响应，所以过程可能有所不同。
 
-# bad-scene = This lesson cannot be played. Line { $line }: { $reason }.
-bad-scene = 无法播放这节课。第 { $line } 行：{ $reason }。
+# bad-lesson = This lesson cannot be played. Line { $line }: { $reason }.
+bad-lesson = 无法播放这节课。第 { $line } 行：{ $reason }。
 
 # bad-task = This task cannot be opened. Line { $line }: { $reason }.
 bad-task = 无法打开此任务。第 { $line } 行：{ $reason }。

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use glassraft_lessons::scene::{Scene, SceneError, exercises};
+use glassraft_lessons::lesson::{Lesson, LessonError, exercises};
 use glassraft_maelstrom::figures::Figure;
 use glassraft_world::SystemKind;
 
@@ -34,19 +34,19 @@ pub(super) struct Exercise {
 }
 
 impl Exercise {
-    fn new(name: &str, source: &str) -> Result<Self, SceneError> {
-        let scene = Scene::parse_on(source, Some(SystemKind::Maelstrom))?;
+    fn new(name: &str, source: &str) -> Result<Self, LessonError> {
+        let lesson = Lesson::parse_on(source, Some(SystemKind::Maelstrom))?;
         Ok(Self {
             name: name.to_owned(),
             source: source.to_owned(),
-            runs_alone: scene.limits(Figure::MedianLatency) || scene.limits(Figure::MaxLatency),
+            runs_alone: lesson.limits(Figure::MedianLatency) || lesson.limits(Figure::MaxLatency),
         })
     }
 
     /// The exercises of a list with commas, or else all challenges. `3` stands for `3a` to `3e`.
     pub(super) fn list(typed: Option<&str>) -> anyhow::Result<Vec<Self>> {
         let built_in: Vec<Self> = exercises()
-            .map(|scene| Self::new(scene.name.trim_start_matches(CHALLENGE), scene.source))
+            .map(|lesson| Self::new(lesson.name.trim_start_matches(CHALLENGE), lesson.source))
             .collect::<Result<_, _>>()?;
         let Some(names) = typed else {
             return Ok(built_in
@@ -214,8 +214,8 @@ impl Examiner {
         command: &str,
         processes: &Processes,
     ) -> anyhow::Result<ProgramPlayer> {
-        let scene = Scene::parse_on(&exercise.source, Some(SystemKind::Maelstrom))?;
-        ProgramPlayer::new(scene.with_seed(self.seed), command, processes.clone())
+        let lesson = Lesson::parse_on(&exercise.source, Some(SystemKind::Maelstrom))?;
+        ProgramPlayer::new(lesson.with_seed(self.seed), command, processes.clone())
     }
 
     /// Plays to the end, or to the first failure.
@@ -266,7 +266,7 @@ mod tests {
         );
         assert!(
             !Exercise::new("1", &source)
-                .expect("it is a scene")
+                .expect("it is a lesson")
                 .runs_alone
         );
     }
@@ -285,7 +285,7 @@ mod tests {
             let source = format!(
                 "---\ntitle: A limit\nsystem: your program\n---\n\n## The end\n\n```console\n{line}\nexpect finished\n```\n"
             );
-            let exercise = Exercise::new("limit", &source).expect("it is a scene");
+            let exercise = Exercise::new("limit", &source).expect("it is a lesson");
             assert_eq!(exercise.runs_alone, runs_alone, "{line}");
         }
     }

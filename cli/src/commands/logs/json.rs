@@ -1,7 +1,7 @@
 //! The answers as one line of JSON.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{Beat, Story};
+use glassraft_lessons::lesson::{Beat, ExampleScript};
 use glassraft_logs::{Answers, Candidate, Cell, Example, Possibility, Reading, Survival, Verdict};
 use serde::Serialize;
 
@@ -148,7 +148,12 @@ pub(super) fn json(reading: &Reading, answers: &Answers) -> String {
             });
             members
                 .into_iter()
-                .chain(Story::of(found.example()).beats().iter().map(Beat::lines))
+                .chain(
+                    ExampleScript::of(found.example())
+                        .beats()
+                        .iter()
+                        .map(Beat::lines),
+                )
                 .collect()
         }),
         violation: violation.map(|found| Violation {

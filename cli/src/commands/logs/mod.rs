@@ -10,7 +10,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::lesson::replayed_answers;
 use glassraft_lessons::what_if::Answered;
 use glassraft_logs::{Effort, Possibility, Reading, Table};
 

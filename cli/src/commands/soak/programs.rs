@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use glassraft_lessons::scene::Scene;
+use glassraft_lessons::lesson::Lesson;
 use glassraft_run::soak::FaultPlan;
 use glassraft_world::{Exercise, SystemKind};
 
@@ -84,7 +84,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
                 _ => input::read_file(&file)
                     .map_err(|error| Names::EXERCISES.explain(&file, error))?,
             };
-            Scene::parse_on(&source, Some(SystemKind::Maelstrom))
+            Lesson::parse_on(&source, Some(SystemKind::Maelstrom))
                 .with_context(|| no_lesson(&options.program, &name))?;
             search.repeat(
                 &name,

@@ -184,7 +184,7 @@ fn print_names(output: &mut Output) -> anyhow::Result<()> {
     for task in built_in_tasks() {
         let parsed = Task::parse(task.source).context(task.name)?;
         let name = task.name;
-        let system = parsed.system_kind().name();
+        let system = parsed.system().name();
         let title = parsed.title();
         writeln!(output, "{name:29} {system:10} {title}");
     }

@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, bail};
 use glassraft_assignments::{Assignment, Part, Work, is_assignment};
-use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::task::{Judge, Task, TaskSource};
 use glassraft_share::link;
 
@@ -91,7 +91,7 @@ fn try_assignment(
 }
 
 /// An error in a task, with its line in the file of the assignment.
-fn located(part: &Part, mut error: SceneError) -> String {
+fn located(part: &Part, mut error: LessonError) -> String {
     if let Some((TaskSource::BuiltIn(_), _)) = part.task() {
         return error.reason;
     }
@@ -184,10 +184,10 @@ fn print_solution(judge: &Judge, output: &mut Output) {
     let Some(solved) = judge.solved() else {
         return;
     };
-    for (number, deed) in (1..).zip(judge.deeds()).take(solved.actions) {
-        let outcome = deed.outcome.as_ref();
+    for (number, student_action) in (1..).zip(judge.student_actions()).take(solved.actions) {
+        let outcome = student_action.outcome.as_ref();
         let heard = outcome.map_or_else(String::new, |(_, text)| format!(": {text}"));
-        writeln!(output, "  {number:2}  {}{heard}", deed.text);
+        writeln!(output, "  {number:2}  {}{heard}", student_action.text);
     }
     let states = judge.goals_at(solved.moment.events, solved.moment.at);
     for (label, state) in judge.task().goals.iter().zip(states) {

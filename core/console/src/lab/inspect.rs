@@ -237,7 +237,7 @@ fn promises(run: &Run, observer: &RunObserver) -> String {
     let mut violated = Vec::new();
     let mut not_promised = String::new();
     for (promise, verdict) in observer.verdicts() {
-        let is_promised = promise.is_promised_by(observer.system_kind());
+        let is_promised = promise.is_promised_by(observer.system());
         all += usize::from(is_promised);
         let Verdict::Violated { at, .. } = verdict else {
             continue;

@@ -5,10 +5,10 @@ use glassraft_base::kubernetes::{self, Writer};
 use glassraft_run::Frame;
 use glassraft_world::{Event, EventKind, StreamEvent};
 
-use super::Sentence;
+use super::Caption;
 
 /// Whether an event belongs to the background. `frame` is the one before it, which still has what is deleted.
-pub(super) fn is_background(event: &Event, sentence: &Sentence, frame: &Frame) -> bool {
+pub(super) fn is_background(event: &Event, caption: &Caption, frame: &Frame) -> bool {
     if !frame.has_kubernetes() {
         return false;
     }
@@ -27,18 +27,18 @@ pub(super) fn is_background(event: &Event, sentence: &Sentence, frame: &Frame) -
         } => return false,
         _ => {}
     }
-    match sentence {
-        Sentence::Proposed { subject, .. }
-        | Sentence::Persisted { subject, .. }
-        | Sentence::Committed { subject, .. }
-        | Sentence::Applied { subject, .. } => frame.is_background(subject),
-        Sentence::Conflict { object, .. } => object.head.writer == Writer::Kubernetes,
+    match caption {
+        Caption::Proposed { subject, .. }
+        | Caption::Persisted { subject, .. }
+        | Caption::Committed { subject, .. }
+        | Caption::Applied { subject, .. } => frame.is_background(subject),
+        Caption::Conflict { object, .. } => object.head.writer == Writer::Kubernetes,
         // Kubernetes has hundreds of watches, and they all end when their node stops.
-        Sentence::LeaseExpired { .. }
-        | Sentence::StreamEnded { .. }
-        | Sentence::StreamBroke { .. } => true,
-        Sentence::StartedWatch { key, .. } => kubernetes::is_own_key(key),
-        Sentence::ReceivedWatchEvents { .. } => reports_object(&event.kind),
+        Caption::LeaseExpired { .. }
+        | Caption::StreamEnded { .. }
+        | Caption::StreamBroke { .. } => true,
+        Caption::StartedWatch { key, .. } => kubernetes::is_own_key(key),
+        Caption::ReceivedWatchEvents { .. } => reports_object(&event.kind),
         _ => false,
     }
 }

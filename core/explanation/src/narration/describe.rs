@@ -13,17 +13,17 @@ use glassraft_base::{NodeId, Role, TimerKind};
 use glassraft_run::Trace;
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, StreamEvent};
 
-use super::{ReadValue, Sentence, Subject};
+use super::{Caption, ReadValue, Subject};
 
 /// Describes an event.
 #[must_use]
-pub fn describe(event: &Event) -> Sentence {
-    let routine = || Sentence::Routine(event.kind.clone());
+pub fn describe(event: &Event) -> Caption {
+    let routine = || Caption::Routine(event.kind.clone());
     match &event.kind {
         EventKind::Node { node, event } => {
             describe_node_event(*node, event).unwrap_or_else(routine)
         }
-        EventKind::Requested { node, request, .. } => Sentence::Requested {
+        EventKind::Requested { node, request, .. } => Caption::Requested {
             node: *node,
             subject: Subject::of_request(request),
             down: false,
@@ -34,10 +34,10 @@ pub fn describe(event: &Event) -> Sentence {
             unknown,
             ..
         } => describe_result(*node, result, *unknown),
-        EventKind::Acted { action, .. } => Sentence::Acted {
+        EventKind::Acted { action, .. } => Caption::Acted {
             action: Rc::clone(action),
         },
-        EventKind::Lost { packet, reason, .. } => Sentence::MessageLost {
+        EventKind::Lost { packet, reason, .. } => Caption::MessageLost {
             from: packet.from,
             to: packet.to,
             kind: packet.kind,
@@ -46,11 +46,11 @@ pub fn describe(event: &Event) -> Sentence {
         EventKind::Stream { node, event, .. } => {
             describe_stream_event(*node, event).unwrap_or_else(routine)
         }
-        EventKind::Program { node, event, .. } => Sentence::Program {
+        EventKind::Program { node, event, .. } => Caption::Program {
             node: *node,
             event: event.clone(),
         },
-        EventKind::Sent { packet, .. } => Sentence::MessageSent {
+        EventKind::Sent { packet, .. } => Caption::MessageSent {
             packet: *packet,
             to: vec![packet.to],
         },
@@ -61,14 +61,12 @@ pub fn describe(event: &Event) -> Sentence {
 /// Describes a step by message, which ends with the event `last`: the message that has arrived or
 /// was lost, or else the messages that a node has sent. `None` if the trace does not hold the step.
 #[must_use]
-pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Sentence> {
+pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Caption> {
     let trigger_id = trace.trigger(last);
     let trigger = trace.get(trigger_id)?;
     let step = trace.since(trigger_id).take_while(|(id, _)| *id <= last);
     let mut sent = step.filter_map(|(_, event)| match &event.kind {
-        EventKind::Sent { packet, .. } if !trace.system_kind().is_heartbeat(packet) => {
-            Some(*packet)
-        }
+        EventKind::Sent { packet, .. } if !trace.system().is_heartbeat(packet) => Some(*packet),
         _ => None,
     });
     let first = match &trigger.kind {
@@ -76,7 +74,7 @@ pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Sentence> {
         _ => sent.next(),
     };
     Some(match first {
-        Some(packet) => Sentence::MessageSent {
+        Some(packet) => Caption::MessageSent {
             packet,
             to: once(packet.to).chain(sent.map(|other| other.to)).collect(),
         },
@@ -84,9 +82,9 @@ pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Sentence> {
     })
 }
 
-fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool) -> Sentence {
+fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool) -> Caption {
     match result {
-        Ok(response) => Sentence::Responded {
+        Ok(response) => Caption::Responded {
             node,
             read: match response {
                 // A client can ask for the number of keys, or for keys without their values.
@@ -104,7 +102,7 @@ fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool
                 _ => None,
             },
         },
-        Err(error) => Sentence::RequestFailed {
+        Err(error) => Caption::RequestFailed {
             node,
             error: error.clone(),
             unknown,
@@ -113,30 +111,30 @@ fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool
 }
 
 /// The sentence for an event of a stream; `None` for a routine one.
-fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Sentence> {
+fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Caption> {
     Some(match event {
         StreamEvent::Opened(request) => match &**request {
             StreamRequest::Watch(WatchRequest {
                 request: Some(WatchRequestUnion::Create(create)),
-            }) => Sentence::StartedWatch {
+            }) => Caption::StartedWatch {
                 node,
                 key: create.key.clone(),
                 from: create.start_revision,
             },
-            StreamRequest::LeaseKeepAlive(request) => Sentence::StartedKeepAlive {
+            StreamRequest::LeaseKeepAlive(request) => Caption::StartedKeepAlive {
                 node,
                 lease: request.id,
             },
             StreamRequest::Watch(_) => return None,
         },
         StreamEvent::Received(response) => match &**response {
-            StreamResponse::Watch(watch) if watch.compact_revision != 0 => Sentence::StreamEnded {
+            StreamResponse::Watch(watch) if watch.compact_revision != 0 => Caption::StreamEnded {
                 node,
                 error: Error::Compacted,
             },
             StreamResponse::Watch(watch) if !watch.events.is_empty() => {
                 let last = watch.events.last().and_then(|change| change.kv.as_ref());
-                Sentence::ReceivedWatchEvents {
+                Caption::ReceivedWatchEvents {
                     node,
                     changes: watch.events.len(),
                     revision: last.map_or(0, |kv| kv.mod_revision),
@@ -144,8 +142,8 @@ fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Sentence> 
             }
             _ => return None,
         },
-        StreamEvent::Broke(_) => Sentence::StreamBroke { node },
-        StreamEvent::Closed(Some(error)) => Sentence::StreamEnded {
+        StreamEvent::Broke(_) => Caption::StreamBroke { node },
+        StreamEvent::Closed(Some(error)) => Caption::StreamEnded {
             node,
             error: error.clone(),
         },
@@ -154,40 +152,40 @@ fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Sentence> 
 }
 
 /// The sentence for an event of a node; `None` for a routine one.
-fn describe_node_event(node: NodeId, event: &NodeEvent) -> Option<Sentence> {
+fn describe_node_event(node: NodeId, event: &NodeEvent) -> Option<Caption> {
     Some(match event {
-        NodeEvent::TimedOut(TimerKind::CheckQuorum) => Sentence::LostQuorum { node },
+        NodeEvent::TimedOut(TimerKind::CheckQuorum) => Caption::LostQuorum { node },
         NodeEvent::Became { role, term, .. } => match role {
-            Role::Leader => Sentence::Elected { node, term: *term },
-            Role::Candidate => Sentence::StartedElection {
+            Role::Leader => Caption::Elected { node, term: *term },
+            Role::Candidate => Caption::StartedElection {
                 node,
                 term: *term,
                 timed_out: false,
             },
-            Role::PreCandidate => Sentence::StartedPreVote {
+            Role::PreCandidate => Caption::StartedPreVote {
                 node,
                 term: term + 1,
             },
             Role::Follower => return None,
         },
-        NodeEvent::Configured { configuration } => Sentence::MembershipChanged {
+        NodeEvent::Configured { configuration } => Caption::MembershipChanged {
             node,
             configuration: Rc::clone(configuration),
         },
-        NodeEvent::Compacted { snapshot, first } => Sentence::CompactedLog {
+        NodeEvent::Compacted { snapshot, first } => Caption::CompactedLog {
             node,
             snapshot: *snapshot,
             first: *first,
         },
-        NodeEvent::Logged(line) => Sentence::Logged {
+        NodeEvent::Logged(line) => Caption::Logged {
             node,
             line: Rc::clone(line),
         },
-        NodeEvent::Service(message) => Sentence::StaleReply {
+        NodeEvent::Service(message) => Caption::StaleReply {
             node,
             stale: message.stale.clone()?,
         },
-        NodeEvent::Halted { reason } => Sentence::Halted {
+        NodeEvent::Halted { reason } => Caption::Halted {
             node,
             reason: *reason,
         },

@@ -4,7 +4,7 @@ use glassraft_base::{Micros, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{MessageKind, Packet};
 
-use super::{Sentence, Tally};
+use super::{Caption, Tally};
 use crate::fact::Fact;
 
 /// Whether a node runs etcd. The servers of other systems report what they hold.
@@ -23,17 +23,17 @@ pub(super) fn narrate_role(
     fact: &Fact<'_>,
     heard: Option<(Micros, Packet)>,
     before: &Frame,
-) -> Option<Sentence> {
+) -> Option<Caption> {
     let node = was.node;
     let previous = was.role()?;
     match *fact {
-        Fact::Won { term } => Some(Sentence::Elected { node, term }),
+        Fact::Won { term } => Some(Caption::Elected { node, term }),
         Fact::Followed { term, led, .. } if led || previous == Role::Candidate => {
             let told_by = heard.filter(|(_, packet)| {
                 packet.to == node && u64::from(packet.term) == term && term > was.term
             });
             let followed = before.followed_leader();
-            Some(Sentence::SteppedDown {
+            Some(Caption::SteppedDown {
                 node,
                 led,
                 term,
@@ -43,13 +43,13 @@ pub(super) fn narrate_role(
         }
         Fact::Stood { term, .. } if reports_candidacy(was) => {
             let timer = was.election_timer;
-            Some(Sentence::StartedElection {
+            Some(Caption::StartedElection {
                 node,
                 term,
                 timed_out: timer.is_some_and(|timer| timer.expires_at <= before.at),
             })
         }
-        Fact::Polled => Some(Sentence::StartedPreVote {
+        Fact::Polled => Some(Caption::StartedPreVote {
             node,
             term: was.term + 1,
         }),
@@ -62,14 +62,14 @@ pub(super) fn narrate_vote(
     candidate: NodeId,
     term: u64,
     after: &Frame,
-) -> Option<Sentence> {
+) -> Option<Caption> {
     let configuration = &after.node(candidate)?.configuration;
     let has_voted = |voter: NodeId| {
         let voter = after.node(voter);
         voter.is_some_and(|voter| voter.term == term && voter.vote == Some(candidate))
     };
     let outgoing = &configuration.outgoing;
-    Some(Sentence::Voted {
+    Some(Caption::Voted {
         node,
         candidate,
         term,
@@ -83,7 +83,7 @@ pub(super) fn narrate_vote_arrival(
     packet: &Packet,
     before: &Frame,
     after: &Frame,
-) -> Option<Sentence> {
+) -> Option<Caption> {
     let was = before.node(packet.to)?;
     let is = after.node(packet.to)?;
     if packet.kind != MessageKind::VoteResponse || was.votes.len() == is.votes.len() {
@@ -91,7 +91,7 @@ pub(super) fn narrate_vote_arrival(
     }
     let configuration = &is.configuration;
     let has_voted = |voter: NodeId| is.votes.contains(&voter);
-    Some(Sentence::GotVote {
+    Some(Caption::GotVote {
         node: packet.to,
         from: packet.from,
         votes: configuration

@@ -4,7 +4,7 @@ use glassraft_base::{Configuration, Micros, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
-use super::{Sentence, Subject, Tally};
+use super::{Caption, Subject, Tally};
 
 /// How many entries are searched for one that a sentence can name.
 const MAX_NAMED_ENTRIES: u64 = 64;
@@ -38,12 +38,12 @@ pub(super) fn narrate_append(
     was: &NodeFrame,
     is: &NodeFrame,
     at: Micros,
-) -> Option<Sentence> {
+) -> Option<Caption> {
     if first.index() <= was.last_index() {
         // ZooKeeper reports a truncation by repeating the last entry that it keeps.
         let kept = u64::from(was.entry(first.index()) == Some(first));
         let replaced = last_written(was, first.index() + kept, was.last_index())?;
-        return Some(Sentence::TruncatedLog {
+        return Some(Caption::TruncatedLog {
             node: is.node,
             subject: Subject::of_entry(replaced),
         });
@@ -56,7 +56,7 @@ pub(super) fn narrate_append(
 
 /// The sentence for an entry that a leader appends; `None` for a placeholder. Revoking an expired lease has a sentence of its own, because
 /// the leader itself proposes that.
-fn narrate_proposal(entry: &LogEntry, leader: &NodeFrame, now: Micros) -> Option<Sentence> {
+fn narrate_proposal(entry: &LogEntry, leader: &NodeFrame, now: Micros) -> Option<Caption> {
     let node = leader.node;
     if is_placeholder(entry, leader) {
         return None;
@@ -66,17 +66,17 @@ fn narrate_proposal(entry: &LogEntry, leader: &NodeFrame, now: Micros) -> Option
         && let Some(timer) = leader.lease_timers.get(lease)
         && timer.expires_at <= now
     {
-        return Some(Sentence::LeaseExpired { node, lease });
+        return Some(Caption::LeaseExpired { node, lease });
     }
     let configuration = &leader.configuration;
-    Some(Sentence::Proposed {
+    Some(Caption::Proposed {
         node,
         subject,
         is_alone: configuration.voters.len() + configuration.learners.len() == 1,
     })
 }
 
-pub(super) fn narrate_sync(node: &NodeFrame, index: u64, after: &Frame) -> Option<Sentence> {
+pub(super) fn narrate_sync(node: &NodeFrame, index: u64, after: &Frame) -> Option<Caption> {
     let entry = node.entry(index)?;
     if is_placeholder(entry, node) {
         return None;
@@ -103,7 +103,7 @@ pub(super) fn narrate_sync(node: &NodeFrame, index: u64, after: &Frame) -> Optio
             && leader.commit < index
             && leader.node != node.node
     });
-    Some(Sentence::Persisted {
+    Some(Caption::Persisted {
         node: node.node,
         subject: Subject::of_entry(entry),
         copies,

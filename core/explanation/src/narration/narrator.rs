@@ -18,7 +18,7 @@ use super::elections::{
     is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, reports_candidacy,
 };
 use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
-use super::{Refusal, Sentence, Subject};
+use super::{Caption, Refusal, Subject};
 use crate::fact::Fact;
 
 /// A node that lacks more than this many entries has restarted, or was cut off. Any other node lacks only the last few, until it hears that
@@ -74,7 +74,7 @@ impl Narrator {
 
     /// Returns a sentence if the event is important. `before` and `after` are the frames around
     /// the event.
-    pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
+    pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Caption> {
         if after.loaded_at().is_some() && event.cause() == after.loaded_at() {
             // These events only report the table of logs from which the run starts, so they are no news.
             self.commit = self.commit.max(after.max_commit());
@@ -85,13 +85,13 @@ impl Narrator {
         without_reasons(told, event, before)
     }
 
-    fn narrate_any(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
+    fn narrate_any(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Caption> {
         match &event.kind {
             EventKind::Node {
                 node,
                 event: node_event,
             } => self.narrate_node_event(*node, node_event, event, before, after),
-            EventKind::Requested { node, request, .. } => Some(Sentence::Requested {
+            EventKind::Requested { node, request, .. } => Some(Caption::Requested {
                 node: *node,
                 subject: Subject::of_request(request),
                 down: after.node(*node)?.role().is_none(),
@@ -109,7 +109,7 @@ impl Narrator {
                 let reason = is_refusal.then(|| self.refusal_of(packet, before))?;
                 // The paper's Raft also refuses candidates of earlier terms, who do not stand in the term of its reply.
                 let is_in_term = reason.is_some() || !before.node(packet.from)?.has_paper_raft();
-                is_in_term.then_some(Sentence::RejectedVote {
+                is_in_term.then_some(Caption::RejectedVote {
                     node: packet.from,
                     candidate: packet.to,
                     term: packet.term.into(),
@@ -148,7 +148,7 @@ impl Narrator {
             | EventKind::Stream { .. }
             | EventKind::Program { .. } => {
                 let sentence = describe(event);
-                (!matches!(sentence, Sentence::Routine(_))).then_some(sentence)
+                (!matches!(sentence, Caption::Routine(_))).then_some(sentence)
             }
         }
     }
@@ -178,20 +178,20 @@ impl Narrator {
         event: &Event,
         before: &Frame,
         after: &Frame,
-    ) -> Option<Sentence> {
+    ) -> Option<Caption> {
         let was = before.node(node)?;
         let is = after.node(node)?;
         let fact = Fact::of_node(node_event, was);
         match fact {
             Fact::Started => self.narrate_start(is, before, after),
             // A node that has stopped by itself has a sentence already.
-            Fact::Crashed { .. } => was.role().map(|_| Sentence::Crashed {
+            Fact::Crashed { .. } => was.role().map(|_| Caption::Crashed {
                 node,
                 led: before.leader().is_some_and(|leader| leader.node == node),
                 lost_entries: lost_entries(was, is),
             }),
             // The servers of other systems report their new role later, or not at all.
-            Fact::TimedOut if !reports_candidacy(is) => Some(Sentence::StartedElection {
+            Fact::TimedOut if !reports_candidacy(is) => Some(Caption::StartedElection {
                 node,
                 term: was.term + 1,
                 timed_out: true,
@@ -199,7 +199,7 @@ impl Narrator {
             Fact::Polled | Fact::Stood { .. } | Fact::Won { .. } | Fact::Followed { .. } => {
                 let term = fact.term().unwrap_or(was.term);
                 let mut sentence = narrate_role(was, &fact, self.heard, before);
-                if let Some(Sentence::SteppedDown { was_followed, .. }) = &mut sentence {
+                if let Some(Caption::SteppedDown { was_followed, .. }) = &mut sentence {
                     *was_followed &= term != self.handed_over;
                 }
                 if !is_first_start(before) && !is_configured(was, term) {
@@ -247,7 +247,7 @@ impl Narrator {
                 Some(describe(event))
             }
             Fact::Installed(index) if matches!(node_event, NodeEvent::Restored(_)) => {
-                Some(Sentence::RestoredSnapshot {
+                Some(Caption::RestoredSnapshot {
                     node,
                     index,
                     own: index <= was.snapshot_index,
@@ -262,15 +262,15 @@ impl Narrator {
     }
 
     /// Narrates a restart. Of the first start, only that of the last node is narrated.
-    fn narrate_start(&mut self, is: &NodeFrame, before: &Frame, after: &Frame) -> Option<Sentence> {
+    fn narrate_start(&mut self, is: &NodeFrame, before: &Frame, after: &Frame) -> Option<Caption> {
         if is_first_start(before) {
             let have_started = after.nodes.iter().all(|other| other.role().is_some());
-            return have_started.then_some(Sentence::ClusterStarted {
+            return have_started.then_some(Caption::ClusterStarted {
                 nodes: after.nodes.len(),
             });
         }
         self.behind[is.node.index()] |= is.commit < self.commit;
-        Some(Sentence::Restarted {
+        Some(Caption::Restarted {
             node: is.node,
             last: is.last_index(),
             has_catalog: is.has_database,
@@ -278,7 +278,7 @@ impl Narrator {
     }
 
     /// Narrates that the commit index of the cluster has risen to `index`.
-    fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Sentence> {
+    fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Caption> {
         self.commit = index;
         if is.leader.is_some_and(|leader| leader != is.node) {
             // The node's leader committed this before the narration began.
@@ -292,7 +292,7 @@ impl Narrator {
         let mut entries = (was.commit + 1..=index).filter_map(|index| is.entry(index));
         let is_by_read = is.has_paper_raft() && named.term() < newest && !entries.any(is_no_op);
         let named = if is_by_read { last } else { named };
-        Some(Sentence::Committed {
+        Some(Caption::Committed {
             node: is.node,
             subject: Subject::of_entry(named),
             with: (named.term() < newest).then_some(newest),
@@ -301,13 +301,13 @@ impl Narrator {
     }
 
     /// Narrates that a node that was behind has all that others have applied.
-    fn narrate_catch_up(&mut self, node: NodeId, index: u64, before: &Frame) -> Option<Sentence> {
+    fn narrate_catch_up(&mut self, node: NodeId, index: u64, before: &Frame) -> Option<Caption> {
         let is_current = index >= self.commit;
         self.behind[node.index()] = !is_current;
         let mut others = before.nodes.iter().filter(|other| other.node != node);
         let is_known =
             |other: &Rc<NodeFrame>| other.role().is_some() && other.applied_index() >= index;
-        (is_current && others.any(is_known)).then_some(Sentence::CaughtUp { node })
+        (is_current && others.any(is_known)).then_some(Caption::CaughtUp { node })
     }
 
     fn narrate_applied(
@@ -316,7 +316,7 @@ impl Narrator {
         index: u64,
         changes_nothing: bool,
         at: Micros,
-    ) -> Option<Sentence> {
+    ) -> Option<Caption> {
         let node = is.node;
         let subject = Subject::of_entry(is.entry(index)?);
         subject.written_key()?;
@@ -333,9 +333,9 @@ impl Narrator {
                     // An alarm has refused the write.
                     return None;
                 }
-                Sentence::Conflict { node, object }
+                Caption::Conflict { node, object }
             }
-            subject => Sentence::Applied {
+            subject => Caption::Applied {
                 node,
                 subject,
                 hears: self.heard.is_some_and(|(heard_at, packet)| {

@@ -15,7 +15,7 @@ use super::leadership::Leadership;
 use super::requests::Requests;
 use super::rest::{is_at_rest, is_level, obstacle, sides};
 use crate::fact::{Fact, sets_timeouts};
-use crate::narration::{Sentence, Tally, describe};
+use crate::narration::{Caption, Tally, describe};
 use crate::quorum::{has_broken_link, has_quorum, is_up, reaches, working_leader};
 use crate::redis;
 use crate::stop::{Tampered, arrival};
@@ -151,7 +151,7 @@ impl Episode {
 
     /// Notes the elections and the changes of logs in the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
-        let is_raft = trace.system_kind().has_raft_log();
+        let is_raft = trace.system().has_raft_log();
         match *fact {
             Fact::TimedOut => self.failures.note_timeout(node, frame),
             Fact::Stood { .. } => self.failures.note_candidacy(node, frame),
@@ -247,7 +247,7 @@ impl Episode {
         if let Some(new) = new_members {
             findings.push(Finding::Members(new.voters.clone(), new.learners.clone()));
             answers.retain(|finding| {
-                !matches!(finding, Finding::Response(Sentence::Responded { .. }, _))
+                !matches!(finding, Finding::Response(Caption::Responded { .. }, _))
             });
         }
         if !fates.iter().any(is_discarded_write)

@@ -4,7 +4,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_reasons::failed_elections::Cause;
 use glassraft_world::{EventId, Packet};
 
-use crate::narration::{Sentence, Subject, Tally};
+use crate::narration::{Caption, Subject, Tally};
 use crate::quorum::NoQuorum;
 use crate::stop::{ReadResult, RefusedWrite, Tampered};
 
@@ -120,9 +120,9 @@ pub enum Finding {
     /// A write has been refused in this event.
     Refused(RefusedWrite, EventId),
     /// The response to any other request.
-    Response(Sentence, EventId),
+    Response(Caption, EventId),
     /// A client of etcd has moved its watch or its lease to another endpoint in this event.
-    ClientMoved(Sentence, EventId),
+    ClientMoved(Caption, EventId),
     /// The end of a message that the user has duplicated or delayed.
     Tampered(Tampered),
     /// The user still holds this message.

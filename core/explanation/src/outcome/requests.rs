@@ -11,7 +11,7 @@ use glassraft_world::{Event, EventId, SystemKind};
 use super::finding::{Fate, Finding};
 use super::write::Write;
 use crate::fact::{Fact, Reply, is_configuration};
-use crate::narration::{Sentence, Subject, describe};
+use crate::narration::{Caption, Subject, describe};
 use crate::quorum::{has_quorum, is_up, working_leader};
 use crate::redis;
 use crate::stop::{ReadResult, RefusedWrite};
@@ -73,7 +73,7 @@ impl Requests {
             } => {
                 self.waiting.push((*client, reads.is_some()));
                 if reads.is_none()
-                    && trace.system_kind() != SystemKind::Redis
+                    && trace.system() != SystemKind::Redis
                     && (subject.written_key().is_some() || matches!(subject, Subject::Command(_)))
                 {
                     let write = self.follow(subject, false);
@@ -109,14 +109,14 @@ impl Requests {
                         self.follow(&subject, true);
                     }
                     if let Some(write) = self.writes.iter_mut().rfind(|write| write.is(&subject)) {
-                        write.on_append(trace.system_kind(), entry, self.committed.as_ref(), frame);
+                        write.on_append(trace.system(), entry, self.committed.as_ref(), frame);
                     }
                 }
             }
             _ => {}
         }
         for write in &mut self.writes {
-            write.observe(trace.system_kind(), fact, node);
+            write.observe(trace.system(), fact, node);
         }
     }
 
@@ -175,10 +175,8 @@ impl Requests {
             }
         }
         let is_down = !is_up(frame, node);
-        let lacks_leader = matches!(
-            trace.system_kind(),
-            SystemKind::ZooKeeper | SystemKind::Consul
-        ) && frame.nodes[node.index()].leader.is_none();
+        let lacks_leader = matches!(trace.system(), SystemKind::ZooKeeper | SystemKind::Consul)
+            && frame.nodes[node.index()].leader.is_none();
         self.answers = Vec::from_iter(
             self.answers
                 .pop()
@@ -196,7 +194,7 @@ impl Requests {
                 }
                 (
                     _,
-                    Sentence::RequestFailed {
+                    Caption::RequestFailed {
                         error: Error::Unhealthy | Error::NotEnoughStarted,
                         ..
                     },

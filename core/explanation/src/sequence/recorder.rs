@@ -140,12 +140,10 @@ impl Recorder {
             self.chart().under_way.insert(id.0, under_way);
         }
         let votes_before = self.votes_of(event.node());
-        let fact = Fact::of(trace.system_kind(), event, &self.frame);
+        let fact = Fact::of(trace.system(), event, &self.frame);
         let is_repeated = matches!(fact, Fact::Configured(new) if self.frame.nodes[event.node().index()].configuration == *new);
         self.frame.apply(event);
-        let exchange = self
-            .clients
-            .exchange(trace.system_kind(), event, &self.frame);
+        let exchange = self.clients.exchange(trace.system(), event, &self.frame);
         let asks = |of: &Exchange| !matches!(of.remark, Remark::Hears(_));
         let step = self.step_of(trace, id, event, exchange.as_ref().is_some_and(asks));
         self.end_calls(step, id.0);
@@ -290,7 +288,7 @@ impl Recorder {
         let arrow = Arrow {
             from,
             to: Party::Node(packet.to),
-            content: Content::Packet(as_shown(trace.system_kind(), &packet)),
+            content: Content::Packet(as_shown(trace.system(), &packet)),
             name,
             end: message.arrival.map(|(_, event)| event),
             is_lost: false,
@@ -383,7 +381,7 @@ impl Recorder {
                 None
             }
             // A primary of Redis waits for no majority.
-            Fact::Committed { index, leads: true } if trace.system_kind() != SystemKind::Redis => {
+            Fact::Committed { index, leads: true } if trace.system() != SystemKind::Redis => {
                 let entry = self.frame.node(node).and_then(|leader| leader.entry(index));
                 entry.and_then(Payload::of_entry).map(Remark::Commits)
             }
@@ -392,7 +390,7 @@ impl Recorder {
                 ran.then_some(Remark::Crashes)
             }
             Fact::Halted(_) => Some(Remark::Stops),
-            Fact::Compacted { snapshot, .. } if trace.system_kind() == SystemKind::Raft => {
+            Fact::Compacted { snapshot, .. } if trace.system() == SystemKind::Raft => {
                 Some(Remark::Snapshot(snapshot))
             }
             Fact::Configured(configuration) => {

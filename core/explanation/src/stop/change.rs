@@ -6,7 +6,7 @@ use glassraft_world::{Event, EventId, EventKind, Packet};
 
 use super::highlight::Highlight;
 use crate::fact::Fact;
-use crate::narration::{Sentence, describe};
+use crate::narration::{Caption, describe};
 
 /// What the highlights of a stop are derived from.
 #[derive(Clone)]
@@ -23,7 +23,7 @@ pub(super) struct Change<'a> {
     pub(super) step: Option<&'a RaftStep>,
     /// What each of the events means.
     pub(super) facts: Vec<Fact<'a>>,
-    pub(super) sentences: Vec<(EventId, Sentence)>,
+    pub(super) sentences: Vec<(EventId, Caption)>,
 }
 
 impl Change<'_> {
@@ -59,7 +59,7 @@ impl Change<'_> {
     }
 
     /// The narrator's last sentence of a kind.
-    pub(super) fn narrated(&self, is_wanted: impl Fn(&Sentence) -> bool) -> Option<Highlight> {
+    pub(super) fn narrated(&self, is_wanted: impl Fn(&Caption) -> bool) -> Option<Highlight> {
         let (id, sentence) = self
             .sentences
             .iter()

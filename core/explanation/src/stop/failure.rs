@@ -9,7 +9,7 @@ use super::instant::{appended, earlier};
 use super::reads::ReadStep;
 use super::refused_write::RefusedWrite;
 use crate::fact::{is_timeout, rules_out};
-use crate::narration::{Sentence, Subject, Tally};
+use crate::narration::{Caption, Subject, Tally};
 use crate::quorum::{has_quorum, is_open, is_up, minority_around, reaches};
 
 impl Change<'_> {
@@ -24,13 +24,13 @@ impl Change<'_> {
                 (is_down || !is_open(self.after, self.is.node, leader))
                     .then_some(Highlight::Unreachable(leader))
             }
-            Highlight::Narrated(Sentence::RequestFailed { error, .. }, id) if is_timeout(error) => {
+            Highlight::Narrated(Caption::RequestFailed { error, .. }, id) if is_timeout(error) => {
                 if let Some(write) = self.lost_write(*id) {
                     return vec![Highlight::Abandoned(write)];
                 }
                 self.minority().map(Highlight::Outnumbered)
             }
-            Highlight::Narrated(Sentence::RequestFailed { .. }, id)
+            Highlight::Narrated(Caption::RequestFailed { .. }, id)
                 if let Some(write) = RefusedWrite::of(self.trace, *id) =>
             {
                 return vec![Highlight::Refused(write)];

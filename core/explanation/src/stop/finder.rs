@@ -167,7 +167,7 @@ impl Finder {
             && self.changes.observe(trace, event)
             && !repeats_redirection(trace, id, event);
         let is_news = milestones(event).any(|(_, reached)| is_told(reached))
-            || if trace.system_kind().has_raft_log() {
+            || if trace.system().has_raft_log() {
                 is_change || self.is_told(trace, id, event)
             } else {
                 is_change && !is_repetition(event)

@@ -10,13 +10,13 @@ use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use super::refused_write::RefusedWrite;
 use super::tampered_message::Tampered;
-use crate::narration::{Sentence, Subject, Tally};
+use crate::narration::{Caption, Subject, Tally};
 
 /// One thing that has happened at a stop. “The node” is [that of the stop](super::Stop::node).
 #[derive(Clone, Debug, PartialEq)]
 pub enum Highlight {
     /// What the narrator says about one of the events.
-    Narrated(Sentence, EventId),
+    Narrated(Caption, EventId),
     /// What this node of Redis, ZooKeeper or Consul has decided.
     Milestone(NodeId, Milestone),
     /// A client of Redis, ZooKeeper or Consul asks the node to read or write a key.

@@ -9,7 +9,7 @@ use super::change::{Change, narrated};
 use super::highlight::Highlight;
 use super::reads::ReadStep;
 use crate::fact::{Fact, milestones};
-use crate::narration::Sentence;
+use crate::narration::Caption;
 
 /// Whether a milestone has a sentence. That a full copy is sent only matters for the fate of writes.
 pub(crate) fn is_told(milestone: Milestone) -> bool {
@@ -42,17 +42,15 @@ impl Change<'_> {
 
     /// A stop of Redis or ZooKeeper.
     pub(super) fn course_without_raft(&self) -> Vec<Highlight> {
-        let cause = narrated!(self, Sentence::Crashed { .. } | Sentence::Restarted { .. })
-            .or_else(|| narrated!(self, Sentence::Acted { .. }));
+        let cause = narrated!(self, Caption::Crashed { .. } | Caption::Restarted { .. })
+            .or_else(|| narrated!(self, Caption::Acted { .. }));
         let told = Vec::from_iter(cause.into_iter().chain(self.milestones()));
         if !told.is_empty() {
             return told;
         }
         match self.found() {
             Some(result) => vec![Highlight::Read(ReadStep::Local), result],
-            None if self.trace.system_kind() == SystemKind::Redis => {
-                Vec::from_iter(self.execution())
-            }
+            None if self.trace.system() == SystemKind::Redis => Vec::from_iter(self.execution()),
             None => self.broadcast(),
         }
     }
@@ -98,7 +96,7 @@ impl Change<'_> {
                     learns: !self.leads(),
                     responds: self.responds(),
                 };
-                narrated!(self, Sentence::Committed { .. })
+                narrated!(self, Caption::Committed { .. })
                     .into_iter()
                     .chain((!self.leads() || self.responds()).then_some(applied))
                     .collect()
@@ -124,7 +122,7 @@ impl Change<'_> {
         else {
             return None;
         };
-        (self.trace.system_kind() == SystemKind::Consul
+        (self.trace.system() == SystemKind::Consul
             && self.before.programs.get(id)?.started_at == event.at)
             .then_some(Highlight::Read(ReadStep::Local))
     }
@@ -137,7 +135,7 @@ impl Change<'_> {
             .any(|fact| matches!(fact, Fact::Answered { .. }));
         self.reports().find_map(|(_, fact)| match fact {
             Fact::Asked { subject, reads, .. }
-                if self.trace.system_kind().is_alternative()
+                if self.trace.system().is_alternative()
                     && !is_answered
                     && (reads.is_some() || subject.value().is_some()) =>
             {

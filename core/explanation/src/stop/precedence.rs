@@ -15,7 +15,7 @@ use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use super::tampered_message::{Effect, Tampered};
 use crate::fact::Fact;
-use crate::narration::{Sentence, Subject, Tally, describe, last_written};
+use crate::narration::{Caption, Subject, Tally, describe, last_written};
 use crate::quorum::{has_quorum, is_open, reaches, with_quorum};
 
 /// Whether a node's log has writes that it does not know to be committed.
@@ -29,19 +29,18 @@ impl Change<'_> {
     pub(super) fn highlights(&self) -> Vec<Highlight> {
         let (first, input) = self.events[0];
         // With changed rules, a majority need not be the reason for anything.
-        let is_raft =
-            self.trace.system_kind().has_raft_log() && self.after.changed_rules().is_empty();
+        let is_raft = self.trace.system().has_raft_log() && self.after.changed_rules().is_empty();
         let is_beginning = first.0 == 0 || self.after.loaded_at() != self.before.loaded_at();
         let mut told = if let Some(actions) = self.actions() {
             vec![actions]
-        } else if !is_raft && !is_beginning && self.trace.system_kind().is_alternative() {
+        } else if !is_raft && !is_beginning && self.trace.system().is_alternative() {
             self.course_without_raft()
         } else if !is_raft || is_beginning {
             let upheaval = narrated!(
                 self,
-                Sentence::Crashed { .. }
-                    | Sentence::Restarted { .. }
-                    | Sentence::ClusterStarted { .. }
+                Caption::Crashed { .. }
+                    | Caption::Restarted { .. }
+                    | Caption::ClusterStarted { .. }
             );
             Vec::from_iter(
                 upheaval
@@ -64,7 +63,7 @@ impl Change<'_> {
             && !is_beginning
             && !matches!(
                 told.last(),
-                Some(Highlight::Narrated(Sentence::Program { .. }, _))
+                Some(Highlight::Narrated(Caption::Program { .. }, _))
             )
         {
             told.extend(
@@ -130,7 +129,7 @@ impl Change<'_> {
     }
 
     fn crash(&self) -> Option<Vec<Highlight>> {
-        let crashed = narrated!(self, Sentence::Crashed { .. })?;
+        let crashed = narrated!(self, Caption::Crashed { .. })?;
         let is = self.is;
         let undone = last_written(is, is.applied + 1, self.was.applied.min(is.last_index()))
             .map(Subject::of_entry);
@@ -184,10 +183,10 @@ impl Change<'_> {
     }
 
     fn restart(&self) -> Option<Vec<Highlight>> {
-        let restarted = narrated!(self, Sentence::Restarted { .. })?;
+        let restarted = narrated!(self, Caption::Restarted { .. })?;
         let is = self.is;
         let start = match is.last_index() {
-            0 => narrated!(self, Sentence::Acted { .. }).unwrap_or(restarted),
+            0 => narrated!(self, Caption::Acted { .. }).unwrap_or(restarted),
             _ => Highlight::Restarted,
         };
         let mut told = vec![start];
@@ -195,7 +194,7 @@ impl Change<'_> {
         told.extend(catalog_lags(is).then_some(Highlight::CatalogLags));
         told.extend(narrated!(
             self,
-            Sentence::StartedElection { .. } | Sentence::Elected { .. } | Sentence::Halted { .. }
+            Caption::StartedElection { .. } | Caption::Elected { .. } | Caption::Halted { .. }
         ));
         Some(told)
     }
@@ -286,16 +285,16 @@ impl Change<'_> {
         );
         told.extend(found.as_ref().and(self.immediate_read_in_consul()));
         told.extend(found.or_else(|| if responds { None } else { self.response() }));
-        told.extend(narrated!(self, Sentence::CaughtUp { .. }));
-        told.extend(narrated!(self, Sentence::CompactedLog { .. }));
-        told.extend(narrated!(self, Sentence::Halted { .. }));
+        told.extend(narrated!(self, Caption::CaughtUp { .. }));
+        told.extend(narrated!(self, Caption::CompactedLog { .. }));
+        told.extend(narrated!(self, Caption::Halted { .. }));
         told.extend(narrated!(
             self,
-            Sentence::StartedWatch { .. }
-                | Sentence::StartedKeepAlive { .. }
-                | Sentence::ReceivedWatchEvents { .. }
-                | Sentence::StreamBroke { .. }
-                | Sentence::StreamEnded { .. }
+            Caption::StartedWatch { .. }
+                | Caption::StartedKeepAlive { .. }
+                | Caption::ReceivedWatchEvents { .. }
+                | Caption::StreamBroke { .. }
+                | Caption::StreamEnded { .. }
         ));
         told.extend(self.milestones());
         told.dedup();
@@ -311,7 +310,7 @@ impl Change<'_> {
                 !matches!(
                     part,
                     Highlight::Narrated(
-                        Sentence::Program {
+                        Caption::Program {
                             event: ProgramEvent::Typed(_),
                             ..
                         },
@@ -320,7 +319,7 @@ impl Change<'_> {
                 )
             });
         }
-        all.sort_by_key(|part| matches!(part, Highlight::Narrated(Sentence::Program { .. }, _)));
+        all.sort_by_key(|part| matches!(part, Highlight::Narrated(Caption::Program { .. }, _)));
         // A client's move is the cause of all else in its step.
         if let Some(moved) = self.described(|fact| matches!(fact, Fact::Moved { .. })) {
             all.retain(|part| *part != moved);
@@ -338,7 +337,7 @@ impl Change<'_> {
                 || is_appended && taken.steers_nodes()
         };
         let acted = self.narrated(
-            |sentence| matches!(sentence, Sentence::Acted { action } if !is_obeyed(action)),
+            |sentence| matches!(sentence, Caption::Acted { action } if !is_obeyed(action)),
         );
         let lost = self
             .events
@@ -351,8 +350,8 @@ impl Change<'_> {
         } else {
             self.request().or(narrated!(
                 self,
-                Sentence::Requested { .. }
-                    | Sentence::Program {
+                Caption::Requested { .. }
+                    | Caption::Program {
                         event: ProgramEvent::Typed(_),
                         ..
                     }
@@ -365,7 +364,7 @@ impl Change<'_> {
             .facts
             .iter()
             .any(|fact| matches!(fact, Fact::Asked { .. }))
-            || self.trace.system_kind() != SystemKind::Consul
+            || self.trace.system() != SystemKind::Consul
         {
             asked.as_ref().and_then(|_| match forwarded {
                 Some(proposal) => Some(Highlight::Forwarded(proposal.to)),
@@ -428,9 +427,9 @@ impl Change<'_> {
         redirected.or_else(|| {
             narrated!(
                 self,
-                Sentence::Responded { .. }
-                    | Sentence::RequestFailed { .. }
-                    | Sentence::Program {
+                Caption::Responded { .. }
+                    | Caption::RequestFailed { .. }
+                    | Caption::Program {
                         event: ProgramEvent::Printed(_) | ProgramEvent::Moved(_),
                         ..
                     }

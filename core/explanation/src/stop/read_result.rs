@@ -26,7 +26,7 @@ impl ReadResult {
     #[must_use]
     pub fn of(trace: &Trace, id: EventId, frame: &Frame) -> Option<Self> {
         let response = trace.get(id)?;
-        let system = trace.system_kind();
+        let system = trace.system();
         let (client, value) = match &response.kind {
             EventKind::Responded {
                 id: client, result, ..

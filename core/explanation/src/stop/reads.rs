@@ -52,7 +52,7 @@ impl ReadStep {
 
     /// The steps that follow from an input, which is the next event after `before`.
     pub(crate) fn beginning_with(trace: &Trace, event: &Event, before: &Frame) -> Vec<Self> {
-        let is_possible = match trace.system_kind() {
+        let is_possible = match trace.system() {
             SystemKind::Etcd => {
                 !before.requests.is_empty() || matches!(event.kind, EventKind::Requested { .. })
             }

@@ -6,7 +6,7 @@ use glassraft_world::EventId;
 
 use super::instant::earlier;
 use crate::fact::{Fact, Reply};
-use crate::narration::{Sentence, Subject, describe};
+use crate::narration::{Caption, Subject, describe};
 
 /// A plain write that has been refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,13 +21,13 @@ impl RefusedWrite {
     /// The write whose client receives an error in an event, if it is certain to have no effect.
     pub(crate) fn of(trace: &Trace, id: EventId) -> Option<Self> {
         let response = trace.get(id)?;
-        let system = trace.system_kind();
+        let system = trace.system();
         let Fact::Answered { client, reply } = Fact::of_client(system, response) else {
             return None;
         };
         let error = match (describe(response), reply) {
             (
-                Sentence::RequestFailed {
+                Caption::RequestFailed {
                     error,
                     unknown: false,
                     ..

@@ -18,7 +18,7 @@ use super::instant::{appended, earlier};
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use crate::fact::{Fact, is_configuration};
-use crate::narration::{Sentence, Subject, last_written};
+use crate::narration::{Caption, Subject, last_written};
 
 impl Change<'_> {
     /// What has become of the node's log, and of what it knows about those of the others.
@@ -29,13 +29,13 @@ impl Change<'_> {
             .or_else(|| self.repair());
         let plain = || {
             let is_leader = self.was.role() == Some(Role::Leader) || self.leads();
-            match narrated!(self, Sentence::Committed { .. }) {
+            match narrated!(self, Caption::Committed { .. }) {
                 Some(commit) if is_leader => Some(commit),
-                _ => narrated!(self, Sentence::Persisted { .. }),
+                _ => narrated!(self, Caption::Persisted { .. }),
             }
         };
-        let installed = narrated!(self, Sentence::RestoredSnapshot { .. });
-        let truncated = narrated!(self, Sentence::TruncatedLog { .. });
+        let installed = narrated!(self, Caption::RestoredSnapshot { .. });
+        let truncated = narrated!(self, Caption::TruncatedLog { .. });
         let received = self.receiving(truncated.is_some());
         let is_unstored = received.is_some()
             && self.is.machine.sync_latency.is_some()
@@ -57,16 +57,16 @@ impl Change<'_> {
     pub(super) fn proposal(&self) -> Vec<Highlight> {
         match narrated!(
             self,
-            Sentence::Proposed { .. } | Sentence::LeaseExpired { .. }
+            Caption::Proposed { .. } | Caption::LeaseExpired { .. }
         ) {
             Some(Highlight::Narrated(
-                Sentence::Proposed {
+                Caption::Proposed {
                     subject: Subject::Empty(_),
                     ..
                 },
                 _,
             )) => vec![Highlight::NoOp],
-            Some(Highlight::Narrated(Sentence::Proposed { subject, .. }, _))
+            Some(Highlight::Narrated(Caption::Proposed { subject, .. }, _))
                 if self.is_repetition() =>
             {
                 vec![Highlight::Repeated(subject)]
@@ -75,7 +75,7 @@ impl Change<'_> {
                 let has_peers = matches!(
                     told,
                     Highlight::Narrated(
-                        Sentence::Proposed {
+                        Caption::Proposed {
                             is_alone: false,
                             ..
                         },
@@ -359,8 +359,7 @@ impl Change<'_> {
         let is_object = matches!(subject, Some(Subject::Object(_)));
         if (is_object
             || subject.is_some() && previous.is_none() && !responds && self.is.contents.is_none())
-            && let Some(told) =
-                narrated!(self, Sentence::Applied { .. } | Sentence::Conflict { .. })
+            && let Some(told) = narrated!(self, Caption::Applied { .. } | Caption::Conflict { .. })
         {
             return Some(told);
         }

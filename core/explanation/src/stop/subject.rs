@@ -16,7 +16,7 @@ use super::highlight::Highlight;
 use super::instant::{appended, earlier, node_event, span, step_end};
 use super::reads::ReadStep;
 use crate::fact::Fact;
-use crate::narration::{Narrator, Sentence, Subject, last_written, writes_need_keys};
+use crate::narration::{Caption, Narrator, Subject, last_written, writes_need_keys};
 
 /// What the world has done at once, and how the app explains it.
 #[derive(Clone, Debug)]
@@ -129,7 +129,7 @@ impl Stop {
     pub fn is_loss(&self) -> bool {
         matches!(
             self.highlights[0],
-            Highlight::Narrated(Sentence::MessageLost { .. }, _)
+            Highlight::Narrated(Caption::MessageLost { .. }, _)
         )
     }
 
@@ -147,14 +147,14 @@ fn narrate<'a>(
     trace: &Trace,
     before: &Frame,
     events: &[(EventId, &'a Event)],
-) -> (Frame, Vec<Fact<'a>>, Vec<(EventId, Sentence)>) {
+) -> (Frame, Vec<Fact<'a>>, Vec<(EventId, Caption)>) {
     let mut facts = Vec::new();
     let mut narrator = Narrator::at(before);
     let mut frame = before.clone();
     let mut sentences = Vec::new();
     for (id, event) in events {
         let previous = frame.clone();
-        let fact = Fact::of(trace.system_kind(), event, &frame);
+        let fact = Fact::of(trace.system(), event, &frame);
         if matches!(fact, Fact::Followed { led: true, .. }) {
             earlier(trace, *id).for_each(|(_, past)| narrator.recall_handover(past));
         }
@@ -163,7 +163,7 @@ fn narrate<'a>(
         sentences.extend(
             narrator
                 .narrate(event, &previous, &frame)
-                .filter(|sentence| sentence.is_caption(trace.system_kind()))
+                .filter(|sentence| sentence.is_caption(trace.system()))
                 .map(|sentence| (*id, sentence)),
         );
     }
@@ -177,7 +177,7 @@ fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<Raft
     let is = change.is;
     let mut own = earlier(trace, change.events[0].0).filter(|(_, event)| event.node() == is.node);
     let (id, _) = match told {
-        Highlight::Stored { .. } | Highlight::Narrated(Sentence::Persisted { .. }, _) => {
+        Highlight::Stored { .. } | Highlight::Narrated(Caption::Persisted { .. }, _) => {
             own.find(|(_, event)| {
                 appended(event)
                     .iter()
@@ -198,7 +198,7 @@ fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<Raft
                 Some(NodeEvent::Restored(_) | NodeEvent::LogReset { .. })
             )
         }),
-        Highlight::Narrated(Sentence::RejectedVote { .. }, sent) => {
+        Highlight::Narrated(Caption::RejectedVote { .. }, sent) => {
             let refusal = trace.get(*sent)?.message()?;
             own.find(|(_, event)| event.waiting_messages().any(|waiting| waiting == refusal))
         }
@@ -219,7 +219,7 @@ fn message(
             .is_some_and(|event| matches!(event.kind, EventKind::Delivered { .. }))
     };
     let id = match (told, step) {
-        (Highlight::Narrated(Sentence::MessageLost { .. }, lost), _) => *lost,
+        (Highlight::Narrated(Caption::MessageLost { .. }, lost), _) => *lost,
         (_, Some(step)) => step.events.clone().map(EventId).find(is_arrival)?,
         _ => change.arrival()?.0,
     };
@@ -237,10 +237,10 @@ fn meter(change: &Change<'_>, told: &Highlight) -> Option<Meter> {
             .find(|own| Subject::of_entry(own) == *subject)
     };
     let counted = match told {
-        Highlight::Vote { .. } | Highlight::Narrated(Sentence::Elected { .. }, _) => {
+        Highlight::Vote { .. } | Highlight::Narrated(Caption::Elected { .. }, _) => {
             return Some(Meter::Votes(is.node));
         }
-        Highlight::Narrated(Sentence::Voted { candidate, .. }, _)
+        Highlight::Narrated(Caption::Voted { candidate, .. }, _)
         | Highlight::SentVote(candidate) => {
             return Some(Meter::Votes(*candidate));
         }
@@ -260,16 +260,16 @@ fn meter(change: &Change<'_>, told: &Highlight) -> Option<Meter> {
         Highlight::Received { entries, .. }
         | Highlight::Stored { entries, .. }
         | Highlight::Applied { entries, .. } => entry(*entries.end()),
-        Highlight::Narrated(Sentence::Proposed { subject, .. }, _) => {
+        Highlight::Narrated(Caption::Proposed { subject, .. }, _) => {
             named(was.last_index() + 1, is.last_index(), subject)
         }
-        Highlight::Narrated(Sentence::Persisted { .. }, _) => entry(is.synced),
-        Highlight::Narrated(Sentence::Committed { .. }, _) => entry(is.commit),
-        Highlight::Narrated(Sentence::Applied { .. }, _) => {
+        Highlight::Narrated(Caption::Persisted { .. }, _) => entry(is.synced),
+        Highlight::Narrated(Caption::Committed { .. }, _) => entry(is.commit),
+        Highlight::Narrated(Caption::Applied { .. }, _) => {
             last_written(is, was.applied + 1, is.applied)
         }
         Highlight::Narrated(
-            Sentence::Program {
+            Caption::Program {
                 event: ProgramEvent::Printed(output),
                 ..
             },

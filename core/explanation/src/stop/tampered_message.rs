@@ -44,7 +44,7 @@ impl Tampered {
             return None;
         };
         // The other systems have connections, which hold up messages by themselves.
-        if !matches!(trace.system_kind(), SystemKind::Etcd | SystemKind::Raft) {
+        if !matches!(trace.system(), SystemKind::Etcd | SystemKind::Raft) {
             return None;
         }
         let flight = before.in_flight.get(sent)?;
@@ -84,7 +84,7 @@ fn effect(trace: &Trace, event: &Event, packet: &Packet, before: &Frame) -> Effe
     let mut after = before.clone();
     after.apply(event);
     let is_change = |later: &Event| {
-        Fact::of(trace.system_kind(), later, before).changes_node()
+        Fact::of(trace.system(), later, before).changes_node()
             || packet.reject
                 && later
                     .notes()

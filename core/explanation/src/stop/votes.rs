@@ -12,7 +12,7 @@ use super::change::{Change, narrated};
 use super::highlight::Highlight;
 use super::instant::produced;
 use crate::fact::Fact;
-use crate::narration::{Sentence, Tally};
+use crate::narration::{Caption, Tally};
 use crate::quorum::{minority_around, reaches};
 
 impl Change<'_> {
@@ -43,16 +43,16 @@ impl Change<'_> {
     fn role_change(&self) -> Option<Highlight> {
         let last = narrated!(
             self,
-            Sentence::Elected { .. }
-                | Sentence::StartedElection { .. }
-                | Sentence::StartedPreVote { .. }
-                | Sentence::SteppedDown { .. }
+            Caption::Elected { .. }
+                | Caption::StartedElection { .. }
+                | Caption::StartedPreVote { .. }
+                | Caption::SteppedDown { .. }
         );
         let stands_again =
             self.was.role() == Some(Role::Candidate) && self.is.term == self.was.term + 1;
         match last? {
             Highlight::Narrated(
-                Sentence::StartedElection {
+                Caption::StartedElection {
                     timed_out: true, ..
                 },
                 _,
@@ -64,7 +64,7 @@ impl Change<'_> {
                 Some(Highlight::Decision)
             }
             // A candidate gives way to the winner of its term, or has been refused too often.
-            Highlight::Narrated(Sentence::SteppedDown { led: false, .. }, _)
+            Highlight::Narrated(Caption::SteppedDown { led: false, .. }, _)
                 if self.is.term == self.was.term && self.step.is_some() =>
             {
                 Some(
@@ -74,7 +74,7 @@ impl Change<'_> {
                 )
             }
             other if self.is.term == self.was.term => {
-                narrated!(self, Sentence::LostQuorum { .. }).or(Some(other))
+                narrated!(self, Caption::LostQuorum { .. }).or(Some(other))
             }
             other => Some(other),
         }
@@ -82,7 +82,7 @@ impl Change<'_> {
 
     /// The node grants, refuses or ignores a candidate's request for its vote.
     fn answer_to_candidate(&self) -> Option<Highlight> {
-        narrated!(self, Sentence::Voted { .. }).or_else(|| {
+        narrated!(self, Caption::Voted { .. }).or_else(|| {
             let (id, request) = self.arrival()?;
             if !matches!(
                 request.kind,

@@ -21,7 +21,7 @@ pub(super) fn story_event(
     fact: &Fact<'_>,
     frame: &Frame,
 ) -> Option<(NodeId, StoryEvent)> {
-    let system = trace.system_kind();
+    let system = trace.system();
     let node = event.node();
     if system.has_raft_log()
         && let EventKind::Delivered { packet, .. } = &event.kind
@@ -80,7 +80,7 @@ fn withheld_vote(trace: &Trace, request: &Packet, frame: &Frame) -> Option<Story
 /// Attributes a victory to the voter whose vote has completed the majority, or to the winner if no such vote is known.
 fn victory(trace: &Trace, winner: NodeId, frame: &Frame) -> (NodeId, StoryEvent) {
     let deciding_vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
-        trace.system_kind().has_raft_log()
+        trace.system().has_raft_log()
             && message.packet.kind == MessageKind::VoteResponse
             && frame.changed_rules().is_empty()
     });

@@ -109,8 +109,7 @@ impl Read {
             .take_while(|(each, _)| *each <= id)
             .skip(1);
         if found.is_some()
-            && (!trace.system_kind().has_raft_log()
-                || !since.any(|(_, later)| later.is_first_of_step()))
+            && (!trace.system().has_raft_log() || !since.any(|(_, later)| later.is_first_of_step()))
         {
             self.recorded_story
                 .add(frame, node, StoryEvent::Read(ReadStep::Local));

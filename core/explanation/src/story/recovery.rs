@@ -65,7 +65,7 @@ impl Recovery {
     pub(super) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         let id = EventId(frame.events - 1);
         let is = &frame.nodes[self.node.index()];
-        if !trace.system_kind().has_raft_log() {
+        if !trace.system().has_raft_log() {
             return self.observe_without_raft(is, frame);
         }
         let story_event = match &event.kind {

@@ -13,8 +13,10 @@ impl Forecast {
     #[must_use]
     pub fn sentences(&self) -> Vec<Wording> {
         let ending = ending(self.ending);
-        let deeds = self.groups().map(|(kind, nodes)| deed(kind, &nodes));
-        let joined = deeds.reduce(|first, second| {
+        let student_actions = self
+            .groups()
+            .map(|(kind, nodes)| student_action(kind, &nodes));
+        let joined = student_actions.reduce(|first, second| {
             wording!("{first} and {second}", first = first, second = second)
         });
         let first = match joined {
@@ -89,7 +91,7 @@ fn node_of(kind: RepairKind) -> Option<NodeId> {
 }
 
 /// A repair as it follows “If you”.
-fn deed(kind: RepairKind, nodes: &[NodeId]) -> Wording {
+fn student_action(kind: RepairKind, nodes: &[NodeId]) -> Wording {
     match kind {
         RepairKind::Heal => wording!("healed the network"),
         RepairKind::Link(one, other) => wording!(

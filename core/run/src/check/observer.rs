@@ -189,7 +189,7 @@ impl RunObserver {
 
     /// The system that is judged.
     #[must_use]
-    pub fn system_kind(&self) -> SystemKind {
+    pub fn system(&self) -> SystemKind {
         self.system
     }
 
@@ -307,8 +307,8 @@ impl RunObserver {
     /// # Errors
     /// The trace has dropped some of them. None was observed.
     pub fn catch_up(&mut self, trace: &Trace) -> Result<(), MissedEvents> {
-        if self.system != trace.system_kind() {
-            self.system = trace.system_kind();
+        if self.system != trace.system() {
+            self.system = trace.system();
             self.checker = systems::checker(self.system);
         }
         if trace.dropped() > self.seen {

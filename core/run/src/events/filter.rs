@@ -228,7 +228,7 @@ impl FilteredEvents {
             }
             let is_routine = match &event.kind {
                 EventKind::Sent { packet, .. } | EventKind::Delivered { packet, .. } => {
-                    trace.system_kind().is_heartbeat(packet)
+                    trace.system().is_heartbeat(packet)
                 }
                 EventKind::Node {
                     event: NodeEvent::TimedOut(TimerKind::Heartbeat) | NodeEvent::TimerReset { .. },

@@ -110,7 +110,7 @@ impl Trace {
 
     /// The system that runs on the nodes.
     #[must_use]
-    pub fn system_kind(&self) -> SystemKind {
+    pub fn system(&self) -> SystemKind {
         self.system
     }
 

@@ -67,13 +67,13 @@ pub(super) fn is_change(trace: &Trace, event: &Event, nodes: &[KnownNode]) -> bo
     match &event.kind {
         EventKind::Node { node, event: of } => {
             let known = nodes.get(node.index()).copied().unwrap_or_default();
-            is_node_change(trace.system_kind(), *node, of, known, nodes)
+            is_node_change(trace.system(), *node, of, known, nodes)
         }
         // The vote is counted now.
         EventKind::Delivered { packet, .. } => {
             packet.kind == MessageKind::VoteResponse
                 && !packet.reject
-                && trace.system_kind() != SystemKind::ZooKeeper
+                && trace.system() != SystemKind::ZooKeeper
         }
         EventKind::Acted { .. } | EventKind::Requested { .. } | EventKind::Responded { .. } => true,
         EventKind::Stream { event, .. } => match event {

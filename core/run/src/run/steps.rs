@@ -190,7 +190,7 @@ fn is_new_message(trace: &Trace, id: EventId, event: &Event) -> bool {
 fn is_repetition(trace: &Trace, sent: EventId, packet: &Packet) -> bool {
     let before = sent.0.checked_sub(1).and_then(|id| trace.get(EventId(id)));
     let is_same = |event: &Event| matches!(&event.kind, EventKind::Sent { packet: other, .. } if other == packet);
-    if trace.system_kind().is_heartbeat(packet) || before.is_some_and(is_same) {
+    if trace.system().is_heartbeat(packet) || before.is_some_and(is_same) {
         return true;
     }
     let trigger = trace.get(trace.trigger(sent));

@@ -1,6 +1,6 @@
 //! An assignment, and its link.
 
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use glassraft_share::link;
 use sha2::{Digest as _, Sha256};
 

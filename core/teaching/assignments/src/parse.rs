@@ -1,7 +1,7 @@
 //! Reads an assignment from its Markdown file (`docs/assignments/README.md`).
 
 use glassraft_base::stdio::{clean_text, nearest};
-use glassraft_lessons::scene::{SceneError, paragraphs};
+use glassraft_lessons::lesson::{LessonError, paragraphs};
 use glassraft_lessons::task::{Task, TaskSource, built_in_tasks, without_solution};
 use glassraft_practice::Kind;
 
@@ -35,8 +35,8 @@ pub fn is_assignment(text: &str) -> bool {
             .any(|line| named(line).0 == "assignment")
 }
 
-fn error(line: usize, reason: impl Into<String>) -> SceneError {
-    SceneError {
+fn error(line: usize, reason: impl Into<String>) -> LessonError {
+    LessonError {
         line,
         reason: reason.into(),
     }
@@ -47,7 +47,7 @@ impl Assignment {
     ///
     /// # Errors
     /// The first line that is invalid, or what is missing.
-    pub fn parse(text: &str) -> Result<Self, SceneError> {
+    pub fn parse(text: &str) -> Result<Self, LessonError> {
         let clean = clean_text(text);
         if clean.strip_suffix('\n').unwrap_or(&clean).len() > MAX_BYTES {
             return Err(error(
@@ -75,7 +75,7 @@ impl Assignment {
         Some(text.and_then(|it| Self::parse(&it).map_err(|invalid| invalid.to_string())))
     }
 
-    fn with_head(lines: &[Line<'_>]) -> Result<Self, SceneError> {
+    fn with_head(lines: &[Line<'_>]) -> Result<Self, LessonError> {
         let (before, block) = split_at_rule(lines);
         let (settings, [(end, _), intro @ ..]) = split_at_rule(block.get(1..).unwrap_or_default())
         else {
@@ -119,7 +119,7 @@ impl Assignment {
         Ok(())
     }
 
-    fn add_section(&mut self, section: &[Line<'_>]) -> Result<(), SceneError> {
+    fn add_section(&mut self, section: &[Line<'_>]) -> Result<(), LessonError> {
         let (head, own_task) = split_at_rule(without_last_rule(section));
         let (line, heading) = head[0];
         let (word, names) = named(heading);
@@ -182,7 +182,7 @@ impl Assignment {
     }
 }
 
-fn task(source: TaskSource) -> Result<Subject, SceneError> {
+fn task(source: TaskSource) -> Result<Subject, LessonError> {
     let parsed = Task::parse(source.text())?;
     if let TaskSource::Text(_) = source {
         parsed.prepare()?;

@@ -1,6 +1,6 @@
 //! A student's work on an assignment, and the link that hands it in.
 
-use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::task::Judge;
 use glassraft_practice::Answer;
 use glassraft_run::{Run, RunPosition};
@@ -109,7 +109,7 @@ impl Work {
     ///
     /// # Errors
     /// The work was altered, or comes from a later release.
-    pub fn assignment(&self) -> Result<Assignment, SceneError> {
+    pub fn assignment(&self) -> Result<Assignment, LessonError> {
         Assignment::parse(&self.assignment.text)
     }
 

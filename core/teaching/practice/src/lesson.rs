@@ -1,7 +1,7 @@
 //! A question as a lesson, in which real nodes show the answer.
 
 use glassraft_base::{Wording, wording};
-use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
+use glassraft_lessons::lesson::writer::{LessonWriter, OfferedAnswer, manual_start};
 
 use crate::answer::joined;
 use crate::content::said;

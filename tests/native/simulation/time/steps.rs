@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, Role, TimerKind};
-use glassraft_explanation::narration::{Sentence, describe_message_step};
+use glassraft_explanation::narration::{Caption, describe_message_step};
 use glassraft_run::{
     ChainEnd, Frame, NodeFrame, Run, SEARCH_LIMIT_US, Search, SearchProgress, StepKind,
     TraceLimits, text,
@@ -133,12 +133,12 @@ fn one_replication_takes_a_few_steps() {
     }
     let sent = matches!(
         &steps[0],
-        Sentence::MessageSent { packet, to }
+        Caption::MessageSent { packet, to }
             if packet.kind == MessageKind::Append && to.len() == 4
     );
     assert!(sent, "{steps:?}");
     let has_arrived =
-        |sentence: &Sentence| matches!(sentence, Sentence::Routine(EventKind::Delivered { .. }));
+        |sentence: &Caption| matches!(sentence, Caption::Routine(EventKind::Delivered { .. }));
     assert!(steps[1..].iter().all(has_arrived), "{steps:?}");
     // Four appends, and the acknowledgements that make a majority.
     assert!(steps.len() <= 7, "{steps:?}");

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_console::Console;
-use glassraft_lessons::scene::{Scene, ScenePlayer, recorded_faults};
+use glassraft_lessons::lesson::{Lesson, LessonPlayer, recorded_faults};
 use glassraft_maelstrom::figures::{Figure, Rating};
 use glassraft_run::Run;
 use glassraft_run::check::spread::{Novelty, Spread};
@@ -210,7 +210,7 @@ fn a_saved_test_has_the_latency_and_the_clients_of_its_run() {
     ] {
         assert!(test.contains(part), "{test}");
     }
-    let scene = Scene::parse_on(&test, Some(SystemKind::Maelstrom)).expect("it is a scene");
-    let player = ScenePlayer::new(scene).expect("it can start");
+    let lesson = Lesson::parse_on(&test, Some(SystemKind::Maelstrom)).expect("it is a lesson");
+    let player = LessonPlayer::new(lesson).expect("it can start");
     assert_eq!(player.run().setup().network, cluster.run.setup().network);
 }

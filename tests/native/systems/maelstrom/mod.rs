@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::Role;
 use glassraft_console::parse_actions;
-use glassraft_lessons::scene::{Scene, recorded_faults};
+use glassraft_lessons::lesson::{Lesson, recorded_faults};
 use glassraft_tests::n;
 use glassraft_world::promises::Promise;
 use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramAction, SystemKind};
@@ -292,9 +292,9 @@ fn a_run_without_faults_can_be_repeated() {
     let client = cluster.start_client(2);
     cluster.ask(client, "write 1 3");
     let end = cluster.run.now();
-    let scene = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
-    assert!(scene.contains("n2$ retry 5 write 1 3"), "{scene}");
-    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
+    let lesson = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
+    assert!(lesson.contains("n2$ retry 5 write 1 3"), "{lesson}");
+    let parsed = Lesson::parse_on(&lesson, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
 }
 
@@ -317,8 +317,8 @@ fn the_faults_of_a_run_can_be_repeated() {
     let groups = vec![vec![n(1)], vec![n(2), n(3)]];
     act(&mut cluster, Action::Partition { groups });
     let end = cluster.run.now();
-    let scene = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
-    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
+    let lesson = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
+    let parsed = Lesson::parse_on(&lesson, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
     let lines = "\
 until leader within 15s
@@ -346,7 +346,7 @@ sleep 2
 expect no promise is broken
 ```
 ";
-    assert!(scene.ends_with(lines), "{scene}");
+    assert!(lesson.ends_with(lines), "{lesson}");
 }
 
 /// Programs that end by themselves do so again, or are better by now.
@@ -368,12 +368,15 @@ fn only_the_faults_of_a_user_are_repeated() {
         cluster.run.act(action).expect("it is possible");
     }
     let end = cluster.run.now();
-    let scene = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
+    let lesson = recorded_faults(&cluster.run, "A run".to_owned(), end).to_string();
     assert!(
-        !scene.contains("kill") && !scene.contains("restart"),
-        "{scene}"
+        !lesson.contains("kill") && !lesson.contains("restart"),
+        "{lesson}"
     );
-    assert!(scene.contains("partition {follower-1-1} | rest"), "{scene}");
+    assert!(
+        lesson.contains("partition {follower-1-1} | rest"),
+        "{lesson}"
+    );
 }
 
 /// A request that was typed as JSON counts as the same in words.
@@ -467,7 +470,7 @@ fn an_unclear_request_breaks_no_promise() {
 }
 
 #[test]
-fn many_faults_are_a_scene() {
+fn many_faults_are_a_lesson() {
     let act = |cluster: &mut Cluster, line: &str| {
         let actions = parse_actions(&cluster.run, line).expect("it is a command");
         for action in actions {
@@ -494,17 +497,17 @@ fn many_faults_are_a_scene() {
     }
     let end = cluster.run.now();
     let plan = recorded_faults(&cluster.run, "A run".to_owned(), end);
-    let scene = plan.to_string();
-    let parsed = Scene::parse_on(&scene, Some(SystemKind::Maelstrom));
+    let lesson = plan.to_string();
+    let parsed = Lesson::parse_on(&lesson, Some(SystemKind::Maelstrom));
     assert!(parsed.is_ok(), "{parsed:?}");
     for lines in [
         "link all latency 1ms..40ms even\nlink all reorder 20%\n",
         "sleep 20.100\nheal\n",
         "n1$ write 1 5 &\n",
     ] {
-        assert!(scene.contains(lines), "{lines}: {scene}");
+        assert!(lesson.contains(lines), "{lines}: {lesson}");
     }
-    let kills = scene.lines().filter(|line| *line == "kill n2");
+    let kills = lesson.lines().filter(|line| *line == "kill n2");
     assert_eq!((plan.faults.len(), kills.count()), (40, 50));
 }
 

@@ -1,6 +1,6 @@
 //! Tests that are made shorter.
 
-use glassraft_lessons::scene::Scene;
+use glassraft_lessons::lesson::Lesson;
 use glassraft_run::soak::{FaultPlan, PlanOptions, PlannedFault};
 use glassraft_world::SystemKind;
 
@@ -93,6 +93,6 @@ fn a_plan_can_have_any_length_and_number_of_clients() {
             text.contains("clients 9 ") && !text.contains("clients 6 "),
             "{text}"
         );
-        Scene::parse_on(&text, Some(SystemKind::Maelstrom)).expect("it is a scene");
+        Lesson::parse_on(&text, Some(SystemKind::Maelstrom)).expect("it is a lesson");
     }
 }

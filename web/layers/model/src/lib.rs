@@ -67,7 +67,7 @@ pub use node::{DisplayState, LinkFault, MessageFlag};
 pub use notice::{CommandError, Notice};
 pub use page::{ExportFormat, PageDialog, PageView, Tab};
 pub use path::{Item, Topic, built_in_source, parsed};
-pub use picture::{PictureChoice, next_picture, pictures_of};
+pub use picture::{ViewChoice, next_picture, pictures_of};
 pub use plan::{Plan, Punctuality, Talk};
 pub use progress::{Advance, Day, Place, Progress};
 pub use progress_file::ProgressFile;

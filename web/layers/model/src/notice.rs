@@ -1,8 +1,8 @@
 //! Notices for the user, and why a command fails.
 
 use glassraft_base::Wording;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::questions::{Obstacle, Preparation};
-use glassraft_lessons::scene::SceneError;
 use glassraft_practice::PracticeError;
 use glassraft_run::{BranchError, BranchId, FollowError, ReplayError};
 use glassraft_share::{LinkError, ReadError, StartError};
@@ -131,11 +131,11 @@ pub enum CommandError {
     /// The programs of students run only in the present, so a node in the past cannot respond.
     NoPrograms,
     /// A lesson cannot be read or played.
-    Scene(SceneError),
+    Lesson(LessonError),
     /// The file of a lecture has a mistake.
-    Lecture(SceneError),
+    Lecture(LessonError),
     /// A task cannot be read or prepared, or a run does not begin as it does.
-    Task(SceneError),
+    Task(LessonError),
     /// An assignment cannot be read, for this reason.
     Assignment(String),
     /// A file with a student's progress cannot be read, for this reason.

@@ -1,7 +1,7 @@
 //! The path: the built-in lessons and tasks by topic, in the order in which a student meets them.
 
 use glassraft_lessons::lecture::built_in_lectures;
-use glassraft_lessons::scene::{BuiltInScene, Scene, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{BuiltInLesson, Lesson, LessonSource, built_in_lessons};
 use glassraft_lessons::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
 
 /// Lessons and tasks that belong together.
@@ -198,7 +198,7 @@ impl Topic {
 /// A lesson or a task that comes with the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Item {
-    Lesson(&'static BuiltInScene),
+    Lesson(&'static BuiltInLesson),
     Task(&'static BuiltInTask),
 }
 
@@ -225,10 +225,10 @@ impl Item {
     }
 
     /// The item of a built-in lesson; `None` for a user's own lesson.
-    pub fn of_lesson(source: &SceneSource) -> Option<Self> {
+    pub fn of_lesson(source: &LessonSource) -> Option<Self> {
         match source {
-            SceneSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),
-            SceneSource::Text(_) => None,
+            LessonSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),
+            LessonSource::Text(_) => None,
         }
     }
 
@@ -248,7 +248,7 @@ impl Item {
 
     pub fn english_title(self) -> String {
         let title = match self {
-            Self::Lesson(lesson) => Scene::parse(lesson.source).map(|it| it.title().to_owned()),
+            Self::Lesson(lesson) => Lesson::parse(lesson.source).map(|it| it.title().to_owned()),
             Self::Task(task) => Task::parse(task.source).map(|it| it.title().to_owned()),
         };
         title.expect("what comes with the page is valid")
@@ -283,13 +283,13 @@ impl Item {
     }
 }
 
-pub(super) fn lesson_named(name: &str) -> Option<&'static BuiltInScene> {
-    built_in_scenes().find(|scene| scene.name == name)
+pub(super) fn lesson_named(name: &str) -> Option<&'static BuiltInLesson> {
+    built_in_lessons().find(|lesson| lesson.name == name)
 }
 
 /// Reads a lesson that comes with the app.
-pub fn parsed(lesson: &BuiltInScene) -> Scene {
-    Scene::parse(lesson.source).expect("what comes with the page is valid")
+pub fn parsed(lesson: &BuiltInLesson) -> Lesson {
+    Lesson::parse(lesson.source).expect("what comes with the page is valid")
 }
 
 /// The English lesson, task or lecture whose translations have this path.
@@ -320,7 +320,7 @@ mod tests {
         };
         assert_eq!(
             Vec::from_iter(topics().flat_map(Topic::lessons).copied()),
-            Vec::from_iter(built_in_scenes().map(|scene| scene.name)),
+            Vec::from_iter(built_in_lessons().map(|lesson| lesson.name)),
         );
         assert_eq!(
             sorted(topics().flat_map(Topic::tasks).copied().collect()),

@@ -1,16 +1,16 @@
 //! Which of the views shows the run: the one that the user has chosen, or else that of the lesson.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_share::link;
 use glassraft_world::SystemKind;
 
 /// What the user and the lesson want to see.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct PictureChoice {
-    chosen: Option<Picture>,
+pub struct ViewChoice {
+    chosen: Option<ViewKind>,
     /// The view of the open lesson or task at its current pause.
-    scripted: Option<Picture>,
+    scripted: Option<ViewKind>,
     /// The node whose knowledge takes the place of the view, by the user's choice and by the lesson's at a pause.
     observer: Option<NodeId>,
     scripted_observer: Option<(NodeId, usize)>,
@@ -20,9 +20,9 @@ pub struct PictureChoice {
     is_enlarged: bool,
 }
 
-impl PictureChoice {
+impl ViewChoice {
     /// Records the view that the user has chosen. `None` leaves the choice to the lesson.
-    pub fn choose(&mut self, picture: Option<Picture>) {
+    pub fn choose(&mut self, picture: Option<ViewKind>) {
         self.is_enlarged &= picture.is_some();
         self.chosen = picture;
         self.observer = None;
@@ -31,7 +31,7 @@ impl PictureChoice {
 
     /// Chooses what an address asks for.
     pub fn choose_from(&mut self, address: &str) {
-        self.choose(link::picture_of(address).and_then(|name| Picture::parse(&name)));
+        self.choose(link::picture_of(address).and_then(|name| ViewKind::parse(&name)));
         self.observer = link::witness_of(address);
         self.is_revealed = false;
         self.is_enlarged = link::has_whole_catalog(address);
@@ -74,13 +74,13 @@ impl PictureChoice {
     }
 
     /// The user's own choice.
-    pub fn chosen(self) -> Option<Picture> {
+    pub fn chosen(self) -> Option<ViewKind> {
         self.chosen
     }
 
     /// Follows the lesson, which overrides the user's choice whenever it changes the view. When the lesson ends, its
     /// view stays.
-    pub fn follow(&mut self, scripted: Option<Picture>) {
+    pub fn follow(&mut self, scripted: Option<ViewKind>) {
         match (self.scripted, scripted) {
             (Some(before), Some(now)) if before != now => self.chosen = None,
             (Some(before), None) => self.chosen = self.chosen.or(Some(before)),
@@ -96,7 +96,7 @@ impl PictureChoice {
     }
 
     /// The view to show for a system.
-    pub fn shown(self, system: SystemKind) -> Picture {
+    pub fn shown(self, system: SystemKind) -> ViewKind {
         let wanted = self.chosen.or(self.scripted);
         wanted.filter(|it| it.can_show(system)).unwrap_or_default()
     }
@@ -120,15 +120,15 @@ impl PictureChoice {
 }
 
 /// The views that a system has.
-pub fn pictures_of(system: SystemKind) -> impl Iterator<Item = Picture> + Clone {
-    Picture::ALL
+pub fn pictures_of(system: SystemKind) -> impl Iterator<Item = ViewKind> + Clone {
+    ViewKind::ALL
         .iter()
         .copied()
         .filter(move |it| it.can_show(system))
 }
 
 /// The view that follows this one, in a circle.
-pub fn next_picture(picture: Picture, system: SystemKind) -> Picture {
+pub fn next_picture(picture: ViewKind, system: SystemKind) -> ViewKind {
     let mut later = pictures_of(system).skip_while(|it| *it != picture);
     later.nth(1).unwrap_or_default()
 }
@@ -141,14 +141,14 @@ mod tests {
 
     #[test]
     fn a_choice_holds_until_the_lesson_changes_the_view() {
-        let mut choice = PictureChoice::default();
-        choice.choose(Some(Picture::Sequence));
+        let mut choice = ViewChoice::default();
+        choice.choose(Some(ViewKind::Sequence));
         for _pause in 0..2 {
-            choice.follow(Some(Picture::Cluster));
-            assert_eq!(choice.shown(ETCD), Picture::Sequence);
+            choice.follow(Some(ViewKind::Cluster));
+            assert_eq!(choice.shown(ETCD), ViewKind::Sequence);
         }
-        choice.follow(Some(Picture::Logs));
-        assert_eq!(choice.shown(ETCD), Picture::Logs);
+        choice.follow(Some(ViewKind::Logs));
+        assert_eq!(choice.shown(ETCD), ViewKind::Logs);
         assert_eq!(choice.add_to("scene=a", ETCD), "scene=a");
         choice.follow(None);
         assert_eq!(choice.add_to("seed=7", ETCD), "seed=7&picture=logs");
@@ -156,13 +156,13 @@ mod tests {
 
     #[test]
     fn a_system_without_a_raft_log_has_no_logs_view() {
-        let mut choice = PictureChoice::default();
-        choice.choose(Some(Picture::Logs));
-        assert_eq!(choice.shown(SystemKind::Redis), Picture::Cluster);
+        let mut choice = ViewChoice::default();
+        choice.choose(Some(ViewKind::Logs));
+        assert_eq!(choice.shown(SystemKind::Redis), ViewKind::Cluster);
         assert_eq!(
-            next_picture(Picture::Cluster, SystemKind::Redis),
-            Picture::Sequence
+            next_picture(ViewKind::Cluster, SystemKind::Redis),
+            ViewKind::Sequence
         );
-        assert_eq!(next_picture(Picture::Roles, ETCD), Picture::Cluster);
+        assert_eq!(next_picture(ViewKind::Roles, ETCD), ViewKind::Cluster);
     }
 }

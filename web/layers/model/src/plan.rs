@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{
     BuiltInLecture, Content, Lecture, LecturePlace, LectureSource, Part,
 };
-use glassraft_lessons::scene::{BuiltInScene, SceneError};
+use glassraft_lessons::lesson::{BuiltInLesson, LessonError};
 
 /// What the keys of a slide remote move through, apart from the pauses of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -14,7 +14,7 @@ pub struct Talk {
     /// Whether the lesson's takeaway has the place of its last pause.
     pub shows_takeaway: bool,
     /// The lessons of the course from which *Next* has led here without a plan, so that *Back* can return to them.
-    pub earlier: Vec<&'static BuiltInScene>,
+    pub earlier: Vec<&'static BuiltInLesson>,
 }
 
 /// A lecture, and the place that it has reached. It is cheap to clone and to compare.
@@ -41,7 +41,7 @@ pub enum Punctuality {
 }
 
 impl Plan {
-    pub fn new(source: &LectureSource, place: LecturePlace) -> Result<Self, SceneError> {
+    pub fn new(source: &LectureSource, place: LecturePlace) -> Result<Self, LessonError> {
         let lecture = Lecture::parse(source.text())?;
         let part = place.part.min(lecture.parts().len() - 1);
         let fragment = source.to_fragment().expect("every lecture fits in a link");

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_assignments::Work;
-use glassraft_lessons::scene::{BuiltInScene, built_in_scenes};
+use glassraft_lessons::lesson::{BuiltInLesson, built_in_lessons};
 use glassraft_lessons::task::BuiltInTask;
 use glassraft_practice::{Feedback, Record};
 use serde::{Deserialize, Serialize};
@@ -52,8 +52,8 @@ pub struct Place {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Advance {
     /// The student has come to a pause of a lesson that is not its last.
-    Reached(&'static BuiltInScene, Place),
-    Finished(&'static BuiltInScene),
+    Reached(&'static BuiltInLesson, Place),
+    Finished(&'static BuiltInLesson),
     Answered {
         question: QuizQuestion,
         is_right: bool,
@@ -283,15 +283,15 @@ impl Progress {
     /// The questions of finished lessons, and those before the place at which a lesson was left.
     pub fn seen_questions(&self) -> Vec<QuizQuestion> {
         let mut questions = Vec::new();
-        for lesson in built_in_scenes() {
+        for lesson in built_in_lessons() {
             let item = Item::Lesson(lesson);
             let end = match self.place(item) {
                 Some(place) => place.step,
                 None if self.is_done(item) => usize::MAX,
                 None => continue,
             };
-            let scene = parsed(lesson);
-            let steps = scene.steps_with_question().filter(|step| *step < end);
+            let read = parsed(lesson);
+            let steps = read.steps_with_question().filter(|step| *step < end);
             questions.extend(steps.map(|step| QuizQuestion { lesson, step }));
         }
         questions
@@ -313,7 +313,7 @@ impl Mistake {
 mod tests {
     use super::*;
 
-    fn lesson(name: &str) -> &'static BuiltInScene {
+    fn lesson(name: &str) -> &'static BuiltInLesson {
         lesson_named(name).unwrap()
     }
 

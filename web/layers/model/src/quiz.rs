@@ -1,6 +1,6 @@
 //! Questions of several lessons, asked one after the other.
 
-use glassraft_lessons::scene::{BuiltInScene, PlayedQuestion, Text};
+use glassraft_lessons::lesson::{BuiltInLesson, PlayedQuestion, Text};
 use rand::SeedableRng as _;
 use rand::seq::SliceRandom as _;
 use rand_pcg::Pcg32;
@@ -11,7 +11,7 @@ const MAX_QUESTIONS: usize = 12;
 /// The question at a step of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuizQuestion {
-    pub lesson: &'static BuiltInScene,
+    pub lesson: &'static BuiltInLesson,
     /// The index of the step.
     pub step: usize,
 }
@@ -96,7 +96,7 @@ pub fn shuffle_answers(question: &mut PlayedQuestion, seed: u64) {
 mod tests {
     use std::collections::BTreeSet;
 
-    use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
+    use glassraft_lessons::lesson::{Lesson, LessonPlayer, built_in_lessons};
 
     use super::*;
 
@@ -104,7 +104,7 @@ mod tests {
     fn a_dozen_questions_come_from_as_many_lessons_as_possible() {
         let of_lessons = |count| -> Vec<QuizQuestion> {
             let questions = |lesson| (0..3).map(move |step| QuizQuestion { lesson, step });
-            built_in_scenes().take(count).flat_map(questions).collect()
+            built_in_lessons().take(count).flat_map(questions).collect()
         };
         for seed in 0..20 {
             for (lessons, questions) in [(1, 3), (5, 12), (12, 12)] {
@@ -112,7 +112,10 @@ mod tests {
                 assert_eq!(quiz.questions.len(), questions, "seed {seed}");
                 let first = &quiz.questions[..lessons];
                 let is_asked = |lesson| first.iter().any(|question| question.lesson == lesson);
-                assert!(built_in_scenes().take(lessons).all(is_asked), "seed {seed}");
+                assert!(
+                    built_in_lessons().take(lessons).all(is_asked),
+                    "seed {seed}"
+                );
             }
         }
         assert_eq!(Quiz::new(QuizKind::Test, Vec::new(), 0), None);
@@ -122,7 +125,7 @@ mod tests {
     fn shuffled_answers_take_every_order_and_keep_their_reasons() {
         let source = "---\ntitle: T\n---\n\n## Head\n\n```console\nexpect time >= 0s\n```\n\n\
                       Which?\n\n- [ ] a\n  > not a\n- [x] b\n- [ ] c\n  > not c\n";
-        let mut player = ScenePlayer::new(Scene::parse(source).unwrap()).unwrap();
+        let mut player = LessonPlayer::new(Lesson::parse(source).unwrap()).unwrap();
         while !player.advance(|| false).unwrap() {}
         let asked = player.into_played().1.steps.remove(0).question.unwrap();
         let mut orders = BTreeSet::new();

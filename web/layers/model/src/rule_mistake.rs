@@ -1,7 +1,7 @@
 //! The ways to get a rule wrong, in the paper's Raft and in etcd.
 
 use glassraft_base::BrokenRule;
-use glassraft_lessons::harm::Harm;
+use glassraft_lessons::harm::ChangeVerdict;
 use glassraft_world::SystemKind;
 use glassraft_world::orders::{Report, RuleChange};
 use glassraft_world::promises::Promise;
@@ -83,10 +83,10 @@ impl Mistake {
         Item::lesson(&format!("break-{}", self.name()))
     }
 
-    pub fn harm(self) -> Harm {
+    pub fn harm(self) -> ChangeVerdict {
         match self {
-            Self::Paper(change) => Harm::of(change),
-            Self::EtcdOnly(rule) => Harm::Safety(match rule {
+            Self::Paper(change) => ChangeVerdict::of(change),
+            Self::EtcdOnly(rule) => ChangeVerdict::Safety(match rule {
                 BrokenRule::ChangeAtOnce => Promise::StateMachineSafety,
                 BrokenRule::DropWatchEvent => Promise::ReliableWatch,
                 BrokenRule::ForgetLeases => Promise::LeaseLifetime,

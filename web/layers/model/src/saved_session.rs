@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_share::{SessionError, scenario};
 use serde::{Deserialize, Serialize};
 
@@ -92,7 +92,7 @@ impl SessionSummary {
 
     /// The built-in lesson or task to which the run belongs.
     pub fn item(&self) -> Option<Item> {
-        match SceneSource::from_fragment(&self.fragment) {
+        match LessonSource::from_fragment(&self.fragment) {
             Some(lesson) => Item::of_lesson(&lesson.ok()?.0),
             None => Item::of_task(&self.task()?.source),
         }

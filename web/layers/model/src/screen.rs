@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::timing::Timing;
 use glassraft_share::{TableStart, link};
 use serde::{Deserialize, Serialize};
@@ -63,7 +63,7 @@ pub enum Screen {
     Exam,
     Teach,
     /// A lesson that plays on several systems.
-    SideBySide(Rc<SceneSource>),
+    SideBySide(Rc<LessonSource>),
     /// The editor for a table of logs.
     Table,
     /// A lesson that plays an example from the table.
@@ -213,7 +213,7 @@ impl Screen {
 
     /// The screen that a fragment names, unless opening it depends on what the browser has stored.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
-        if let Some(Ok((source, _))) = SceneSource::from_fragment(link::split_moment(fragment).0) {
+        if let Some(Ok((source, _))) = LessonSource::from_fragment(link::split_moment(fragment).0) {
             return source
                 .is_for_several()
                 .then(|| Self::SideBySide(Rc::new(source)));

@@ -1,6 +1,6 @@
 //! The task that belongs to a run.
 
-use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::task::{Task, TaskSource};
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +36,7 @@ impl TaskToOpen {
         })
     }
 
-    pub fn parse(&self) -> Result<Task, SceneError> {
+    pub fn parse(&self) -> Result<Task, LessonError> {
         let written = Task::parse(self.source.text())?;
         Ok(self
             .variant

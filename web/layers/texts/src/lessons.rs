@@ -1,7 +1,7 @@
 //! The texts of lessons, tasks and lectures in the language of the app.
 
 use glassraft_lessons::lecture::{BuiltInLecture, Lecture};
-use glassraft_lessons::scene::Translation;
+use glassraft_lessons::lesson::Translation;
 
 use super::language::po_texts;
 use super::list::list;

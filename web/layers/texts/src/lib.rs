@@ -1,7 +1,7 @@
 //! The texts of the app, from the Fluent files in `web/texts/`.
 //!
 //! `build.rs` makes a function for each message with at most one argument: `present = Present` in `header.ftl` is
-//! `texts::header::present()`, and `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A message
+//! `texts::header::present()`, and `all = All { $count } lessons` in `lessons.ftl` is `texts::lessons::all(count)`. A message
 //! without arguments is a string, and any other one a [`Phrase`], in which names of nodes and values stay marked.
 //!
 //! A message with several arguments is a struct with a field for each, so that they cannot be swapped unnoticed.

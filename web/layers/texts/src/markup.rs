@@ -25,8 +25,8 @@ pub(super) fn write(phrase: &Phrase) -> String {
             Piece::Node(node) => (NODE, &*node.to_string()),
             Piece::Code(text) => (CODE, text.as_str()),
             Piece::Strong(text) => (STRONG, text.as_str()),
-            Piece::Scene(term, scene) => {
-                marked.push_str(&format!("[{term}]({scene})"));
+            Piece::Lesson(term, lesson) => {
+                marked.push_str(&format!("[{term}]({lesson})"));
                 continue;
             }
         };
@@ -104,8 +104,8 @@ fn piece(marked: &str) -> Option<(Piece, &str)> {
         }
         _ => {
             let (term, rest) = letters.as_str().split_once("](")?;
-            let (scene, after) = rest.split_once(')')?;
-            Some((Piece::Scene(term.to_owned(), scene.to_owned()), after))
+            let (lesson, after) = rest.split_once(')')?;
+            Some((Piece::Lesson(term.to_owned(), lesson.to_owned()), after))
         }
     }
 }
@@ -128,7 +128,7 @@ mod tests {
             Piece::from(" has "),
             value,
             Piece::from(" ("),
-            Piece::Scene("PreVote".to_owned(), "a-node-asks-first".to_owned()),
+            Piece::Lesson("PreVote".to_owned(), "a-node-asks-first".to_owned()),
             Piece::from("): "),
             Piece::Code("put".to_owned()),
         ];

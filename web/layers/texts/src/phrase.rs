@@ -14,7 +14,7 @@ pub enum Piece {
     /// What the sentence is about: a value.
     Strong(String),
     /// A term that a lesson explains: the term, and the name of the lesson.
-    Scene(String, String),
+    Lesson(String, String),
 }
 
 impl From<&str> for Piece {
@@ -64,7 +64,7 @@ impl Phrase {
         let texts = self.0.iter().map(|piece| match piece {
             Piece::Text(text) | Piece::Code(text) | Piece::Strong(text) => text.clone(),
             Piece::Node(node) => node.to_string(),
-            Piece::Scene(term, _) => term.clone(),
+            Piece::Lesson(term, _) => term.clone(),
         });
         texts.collect()
     }

@@ -10,7 +10,7 @@ use fluent_bundle::FluentValue;
 use glassraft_base::{MAX_NODES, Wording};
 use glassraft_languages::{ENGLISH, Language, po_section};
 use glassraft_lessons::lecture::{Lecture, Part, built_in_lectures};
-use glassraft_lessons::scene::{Scene, Text, Translation};
+use glassraft_lessons::lesson::{Lesson, Text, Translation};
 use glassraft_lessons::task::Task;
 use glassraft_model::{Item, Topic, built_in_source};
 use regex::Regex;
@@ -50,10 +50,10 @@ fn texts_of(item: Item) -> Vec<Text> {
     match item {
         Item::Task(task) => Task::parse(task.source).unwrap().texts(),
         Item::Lesson(lesson) => {
-            let on = |system: &_| Scene::parse_on(lesson.source, Some(*system)).unwrap();
-            let first = Scene::parse(lesson.source).unwrap();
-            let all = first.system_kinds().iter().map(on);
-            all.flat_map(|scene| scene.texts()).collect()
+            let on = |system: &_| Lesson::parse_on(lesson.source, Some(*system)).unwrap();
+            let first = Lesson::parse(lesson.source).unwrap();
+            let all = first.systems().iter().map(on);
+            all.flat_map(|lesson| lesson.texts()).collect()
         }
     }
 }

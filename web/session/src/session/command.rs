@@ -6,8 +6,8 @@ use glassraft_assignments::Work;
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::EntryId;
 use glassraft_experiments::Experiment;
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_lessons::questions::{Arrangement, WhatIf};
-use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::{BranchId, Recording, StepKind};
 use glassraft_share::backup::Backup;
 use glassraft_share::{Position, Start};
@@ -48,7 +48,7 @@ pub enum SessionCommand {
     NextPhase,
     SetStepKind(StepKind),
     /// Shows the same moment in another view.
-    ShowPicture(Picture),
+    ShowView(ViewKind),
     /// Shows only what a node knows, or everything again.
     SeeAs(Option<NodeId>),
     /// Give most of the Cluster view to the catalogs, or return it to the logs.
@@ -100,7 +100,7 @@ pub enum SessionCommand {
 
     // Lessons.
     /// Open a lesson and play it to its first pause.
-    OpenLesson(Rc<SceneSource>),
+    OpenLesson(Rc<LessonSource>),
     /// Continue the lesson, or return to it.
     NextPause,
     /// Show the pause before, or return to the lesson.

@@ -101,7 +101,7 @@ impl Properties {
             C::TogglePlay
             | C::SetSpeed(_)
             | C::SetStepKind(_)
-            | C::ShowPicture(_)
+            | C::ShowView(_)
             | C::SeeAs(_)
             | C::EnlargeCatalogs(_)
             | C::GoToMoment(_)

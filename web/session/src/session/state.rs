@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_base::stdio::Files;
 use glassraft_console::ConsoleEntry;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_reasons::Moment;
 use glassraft_run::{Recording, Run};
 use glassraft_share::backup::Backup;
@@ -78,7 +78,7 @@ impl Session {
         let lesson = saved
             .material
             .as_deref()
-            .and_then(SceneSource::from_fragment)
+            .and_then(LessonSource::from_fragment)
             .and_then(Result::ok);
         let mut session: Self = match (lesson, &saved.task) {
             (Some((source, pause)), _) => {

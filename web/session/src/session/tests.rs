@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_run::{EventFilter, StepKind};
 use glassraft_share::Start;
 use glassraft_share::run_log::{self, Mark};
@@ -110,7 +110,7 @@ fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
     session.step_through(node, "etcdctl put k emma").unwrap();
     let caption = throttled_view(&session).caption.unwrap();
     assert!(
-        matches!(&caption.sentence, Sentence::Proposed { subject, .. } if subject.value() == Some(b"emma"))
+        matches!(&caption.sentence, Caption::Proposed { subject, .. } if subject.value() == Some(b"emma"))
     );
     assert_eq!(session.player.branches.list().count(), 2);
     session.player.submit_now(node, "run 3s");

@@ -10,7 +10,7 @@ use glassraft_world::promises::{Promise, Verdict};
 
 use super::cluster::player::Player;
 use super::cluster::seen_by_node::narrowed;
-use super::cluster::time::shown_moment::Picture;
+use super::cluster::time::shown_moment::ViewKind;
 use super::cluster::time::timeline::TimelineWindow;
 use super::cluster::time::wait::WaitStatus;
 use super::cluster::what_happens_if::{answered_question, offered_questions, running_question};
@@ -26,7 +26,7 @@ pub(super) fn throttled_view(session: &Session) -> ThrottledView {
         remote,
         ..
     } = session;
-    let Picture {
+    let ViewKind {
         frame,
         now,
         caption,

@@ -7,10 +7,10 @@ use std::rc::Rc;
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
 use glassraft_explanation::knowledge::Knowledge;
-use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_explanation::narration::{Caption, Situation};
 use glassraft_explanation::outcome::Standing;
+use glassraft_lessons::lesson::{Invitation, ViewKind};
 use glassraft_lessons::questions::WhatIf;
-use glassraft_lessons::scene::{Invitation, Picture};
 use glassraft_run::check::Explanation;
 use glassraft_run::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
@@ -23,12 +23,12 @@ use glassraft_world::{EventId, Setup, SystemKind};
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView,
-    PictureChoice, Progress, Prompt, Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab,
-    TableDraft, TableTopic, Theme, Undoable, reads_like_question,
+    Progress, Prompt, Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab, TableDraft,
+    TableTopic, Theme, Undoable, ViewChoice, reads_like_question,
 };
 use crate::texts::{Phrase, Voice};
 
-use super::cluster::captions::latest_sentence::Caption;
+use super::cluster::captions::latest_sentence::TimedCaption;
 use super::cluster::captions::stop_and_story::Insight;
 use super::cluster::replies::ClientReply;
 use super::cluster::time::branch_comparison::BranchFindings;
@@ -49,9 +49,9 @@ pub struct View {
     /// How much of the app is shown.
     pub page: PageView,
     /// The view in which the run is drawn.
-    pub picture: Picture,
+    pub picture: ViewKind,
     /// The views that the user and the lesson have chosen.
-    pub picture_choice: PictureChoice,
+    pub view_choice: ViewChoice,
     pub screen: Screen,
     /// The screen to which closing the current one leads.
     pub(super) came_from: Screen,
@@ -136,7 +136,7 @@ pub struct ThrottledView {
     /// The step of the present stop, or else the latest one in which a node of the raft crate changed or decided something.
     pub step: Option<Rc<RaftStep>>,
     /// The narrator's latest sentence.
-    pub caption: Option<Rc<Caption>>,
+    pub caption: Option<Rc<TimedCaption>>,
     pub timeline: Rc<TimelineWindow>,
     /// The number of events in the active branch, shown or not.
     pub recorded: u64,
@@ -235,14 +235,14 @@ impl View {
     /// What a step goes to. In the Logs view, whatever a node decides is a change.
     pub fn step_by(&self) -> StepBy {
         match (self.picture, self.step_kind) {
-            (Picture::Logs, StepKind::Change) => StepBy::Raft,
+            (ViewKind::Logs, StepKind::Change) => StepBy::Raft,
             (_, kind) => kind.into(),
         }
     }
 
     /// Adds the view of the run and the `PageView` to a fragment without them.
     pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
-        page.add_to(&self.picture_choice.add_to(fragment, self.setup.system))
+        page.add_to(&self.view_choice.add_to(fragment, self.setup.system))
     }
 
     /// Shows the whole app again, but not in a frame of another page.
@@ -267,8 +267,8 @@ impl View {
         }
         let draft = self.exam.table()?;
         // The run must not show through while the lesson is still being prepared.
-        let scene = self.throttled.lesson.as_ref();
-        let pause = scene.map(|scene| scene.pauses[scene.current]);
+        let lesson = self.throttled.lesson.as_ref();
+        let pause = lesson.map(|lesson| lesson.pauses[lesson.current]);
         let topic = *draft.voted.get(pause.map_or(0, |pause| pause.step))?;
         Some((
             Rc::clone(draft),
@@ -287,9 +287,9 @@ impl View {
     /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
     pub fn posed_question(&self) -> Option<Rc<glassraft_practice::Question>> {
         let exercise = self.exercise()?;
-        let scene = self.throttled.lesson.as_ref();
+        let lesson = self.throttled.lesson.as_ref();
         let is_posed =
-            exercise.lesson.is_none() || scene.is_none_or(|it| it.current == 0 && !it.left);
+            exercise.lesson.is_none() || lesson.is_none_or(|it| it.current == 0 && !it.left);
         is_posed.then(|| Rc::clone(&exercise.question))
     }
 
@@ -366,7 +366,7 @@ impl View {
     /// What a learner who reads a lesson alone may now do in the picture, instead of pressing *Next*.
     pub fn invitation(&self) -> Option<Invitation> {
         let lesson = self.throttled.lesson.as_ref()?;
-        let is_drawn = self.picture == Picture::Cluster && self.seen_by().is_none();
+        let is_drawn = self.picture == ViewKind::Cluster && self.seen_by().is_none();
         let reads_alone = self.page == PageView::Full && self.question().is_none() && is_drawn;
         if reads_alone && lesson.arrived && !lesson.left {
             lesson.invitation
@@ -396,15 +396,15 @@ impl View {
     /// How far the question of the quiz has come.
     pub fn question_state(&self) -> Option<QuestionState> {
         let question = self.question()?;
-        let scene = self.throttled.lesson.as_ref()?;
-        let pause = scene.pauses[scene.current];
-        Some(if scene.left || pause.step != question.step {
+        let lesson = self.throttled.lesson.as_ref()?;
+        let pause = lesson.pauses[lesson.current];
+        Some(if lesson.left || pause.step != question.step {
             QuestionState::Left
-        } else if !scene.arrived {
+        } else if !lesson.arrived {
             QuestionState::Playing
         } else if pause.answered {
             QuestionState::Answered
-        } else if scene.guesses.contains_key(&question.step) {
+        } else if lesson.guesses.contains_key(&question.step) {
             QuestionState::Guessed
         } else {
             QuestionState::Open
@@ -490,7 +490,7 @@ pub struct EventRow {
     pub class: EventClass,
     /// The event in the words of the trace.
     pub trace_text: String,
-    pub sentence: Sentence,
+    pub sentence: Caption,
     /// The type that a student's program has given the message of the event.
     pub own_type: Option<Cow<'static, str>>,
     /// The promise that this event is the first to violate.

@@ -15,9 +15,9 @@ use crate::{browser, texts};
 
 #[component]
 pub(crate) fn Embedded() -> Html {
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let task = use_view(|view| view.throttled.task.clone());
-    let is_guided = scene.is_some() || task.is_some();
+    let is_guided = lesson.is_some() || task.is_some();
     // A lesson or a task offers the rules in its own panel.
     let offers_rules = use_view(|view| view.setup.system.has_raft_log()) && !is_guided;
     let wants_rules = use_state_eq(|| false);
@@ -28,8 +28,8 @@ pub(crate) fn Embedded() -> Html {
         <main class={classes!("embedded", has_text.then_some("has-text"))}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             <Views><Prompted />if !shows_rules { <RuleLine /> }</Views>
-            if let Some(scene) = scene {
-                <section class="card embedded-text scroller" tabindex="0"><LessonPanel {scene} embedded=true /></section>
+            if let Some(lesson) = lesson {
+                <section class="card embedded-text scroller" tabindex="0"><LessonPanel {lesson} embedded=true /></section>
             } else if let Some(task) = task {
                 <section class="card embedded-text scroller" tabindex="0"><TaskPanel {task} /></section>
             } else if shows_rules {
@@ -59,12 +59,12 @@ fn Buttons() -> Html {
     let toggle = store.on_click(SessionCommand::TogglePlay);
     html! {
         <>
-            <Button test_id="back" repeats=true label={texts::scenes::back()} onclick={store.on_click(back)} />
+            <Button test_id="back" repeats=true label={texts::lesson_texts::back()} onclick={store.on_click(back)} />
             <button type="button" class="primary" data-testid="play" data-repeats="true"
                 data-playing={playing.to_string()} onclick={toggle}>
                 { if playing { texts::playback::pause() } else { texts::playback::play() } }
             </button>
-            <Button test_id="next" repeats=true label={texts::scenes::next()} onclick={store.on_click(next)} />
+            <Button test_id="next" repeats=true label={texts::lesson_texts::next()} onclick={store.on_click(next)} />
         </>
     }
 }
@@ -74,8 +74,8 @@ fn Buttons() -> Html {
 fn OpenFull() -> Html {
     let store = use_store();
     let _moment = use_view(|view| {
-        let scene = view.throttled.lesson.as_ref();
-        let pause = scene.map(|scene| scene.current);
+        let lesson = view.throttled.lesson.as_ref();
+        let pause = lesson.map(|lesson| lesson.current);
         (view.throttled.frame.events, view.throttled.now, pause)
     });
     let moment = store.address_of_moment(PageView::Full);

@@ -2,7 +2,7 @@
 //! row of buttons below the view opens the form on request. The presenter mode has keys for the same.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_world::{Exercise, SystemKind};
 use yew::prelude::*;
 
@@ -100,7 +100,7 @@ pub(crate) fn QuickActions() -> Html {
     let is_in_panel = use_actions_in_panel();
     // The panel has this hint in its welcome.
     let may_drag = sees_all
-        && picture == Picture::Cluster
+        && picture == ViewKind::Cluster
         && nodes > 1
         && !is_mesh
         && !has_task
@@ -128,10 +128,10 @@ pub(crate) fn QuickActions() -> Html {
                 <Button test_id="open-form" label={texts::ask::open()} onclick={store.on_click(OPEN_FORM)} />
             }
             if takes_messages { <Button test_id="try-hand" label={texts::paper::hand()} onclick={act(ask_for_message)} /> }
-            if picture == Picture::Logs {
+            if picture == ViewKind::Logs {
                 <Button test_id="edit-logs" label={texts::log_table::edit()} onclick={store.on_click(TableCommand::EditLogs)} />
             }
-            if picture == Picture::Sequence {
+            if picture == ViewKind::Sequence {
                 <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} />
                 <RoutineSwitch />
             }

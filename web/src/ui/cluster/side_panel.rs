@@ -19,17 +19,17 @@ use crate::ui::shared::widgets::use_lost_focus;
 
 #[component]
 pub(crate) fn Panel() -> Html {
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let task = use_view(|view| view.throttled.task.clone());
     let quiz = use_view(|view| view.question().and(view.quiz.clone()));
     let drawer = use_view(|view| view.drawer);
     let tool = drawer.filter(|tab| *tab != Tab::Console);
     let has_futures = use_view(|view| view.throttled.forecast.is_some());
     let seen_by = use_view(View::seen_by);
-    let content = match (tool, quiz, scene, task) {
+    let content = match (tool, quiz, lesson, task) {
         (Some(tab), ..) => html! { <><Explanation /><Tool {tab} /></> },
-        (_, Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
-        (_, _, Some(scene), _) if !has_futures => html! { <LessonPanel {scene} /> },
+        (_, Some(quiz), Some(lesson), _) => html! { <QuizPanel {quiz} {lesson} /> },
+        (_, _, Some(lesson), _) if !has_futures => html! { <LessonPanel {lesson} /> },
         (.., Some(task)) => html! { <TaskPanel {task} /> },
         _ if let Some(node) = seen_by => html! { <Noticed {node} /> },
         _ => html! { <><Explanation /><Explain /></> },

@@ -85,12 +85,12 @@ pub(super) fn detail(progress: &Progress, item: Item) -> String {
     let Item::Lesson(lesson) = item else {
         return texts::learn::task().to_owned();
     };
-    let scene = parsed(lesson);
+    let read = parsed(lesson);
     match progress.place(item) {
         Some(place) => {
-            let steps = scene.step_count();
+            let steps = read.step_count();
             phrase!(texts::learn::Place, step = steps.min(place.step + 1), steps).text()
         }
-        None => texts::learn::minutes(scene.minutes()).text(),
+        None => texts::learn::minutes(read.minutes()).text(),
     }
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{PlayedScene, PlayedStep};
+use glassraft_lessons::lesson::{PlayedLesson, PlayedStep};
 use yew::prelude::*;
 
 use crate::model::Quiz;
@@ -15,12 +15,12 @@ use crate::ui::shared::widgets::use_lost_focus;
 #[derive(PartialEq, Properties)]
 pub(crate) struct QuizPanelProps {
     pub(crate) quiz: Rc<Quiz>,
-    pub(crate) scene: LessonView,
+    pub(crate) lesson: LessonView,
 }
 
 #[component]
 pub(crate) fn QuizPanel(props: &QuizPanelProps) -> Html {
-    let QuizPanelProps { quiz, scene } = props;
+    let QuizPanelProps { quiz, lesson } = props;
     let store = use_store();
     let state = use_view(View::question_state);
     let place = use_lost_focus();
@@ -28,40 +28,40 @@ pub(crate) fn QuizPanel(props: &QuizPanelProps) -> Html {
     let (Some(state), Some(present), Some(asked)) = (state, quiz.present, quiz.question()) else {
         return html! {};
     };
-    let step = &scene.played.steps[asked.step];
+    let step = &lesson.played.steps[asked.step];
     let Some(question) = &step.question else {
         return html! {};
     };
     let answer = quiz.answer();
-    let is_asked = state != QuestionState::Playing || scene.pauses[scene.current].answered;
+    let is_asked = state != QuestionState::Playing || lesson.pauses[lesson.current].answered;
     let part = answer.map_or(&step.part, |_| &question.reveal);
-    let guess = scene.guesses.get(&asked.step).copied();
+    let guess = lesson.guesses.get(&asked.step).copied();
     let remember = answer.filter(|answer| !answer.is_right);
     html! {
-        <section class="scene" data-testid="quiz" data-number={(present + 1).to_string()} data-questions={quiz.questions.len().to_string()}
+        <section class="lesson" data-testid="quiz" data-number={(present + 1).to_string()} data-questions={quiz.questions.len().to_string()}
             data-lesson={asked.lesson.name} data-step={(asked.step + 1).to_string()} data-state={format!("{state:?}")} ref={place}
             tabindex="-1">
             <header class="steps">
                 <p>{ phrase!(texts::quiz::Number, number = present + 1, questions = quiz.questions.len()).text() }</p>
-                <span>{ scene.played.title.to_string() }</span>
+                <span>{ lesson.played.title.to_string() }</span>
             </header>
-            <div class="scene-body" ref={body} aria-live="polite">
-                <h2 class="unseen">{ scene.played.title.to_string() }</h2>
+            <div class="lesson-body" ref={body} aria-live="polite">
+                <h2 class="unseen">{ lesson.played.title.to_string() }</h2>
                 if answer.is_some() { { question_html(&store, question, guess, true) } }
-                <div key={present} class="scene-text scroller" tabindex="0">
-                    if answer.is_none() { { before(&scene.played, asked.step) } }
+                <div key={present} class="lesson-text scroller" tabindex="0">
+                    if answer.is_none() { { before(&lesson.played, asked.step) } }
                     <div class="explanation">{ paragraphs(&part.text) }</div>
                 </div>
                 if is_asked && answer.is_none() { { question_html(&store, question, guess, false) } }
                 { for remember.and_then(|answer| answer.remember.as_ref()).map(remember_html) }
             </div>
-            <div class="scene-buttons">{ button(&store, quiz, state) }</div>
+            <div class="lesson-buttons">{ button(&store, quiz, state) }</div>
         </section>
     }
 }
 
 /// The texts of the earlier steps, on request.
-fn before(played: &PlayedScene, step: usize) -> Html {
+fn before(played: &PlayedLesson, step: usize) -> Html {
     let texts = |earlier: &PlayedStep| {
         let reveal = earlier.question.as_ref().map(|it| &it.reveal.text);
         html! { <>{ paragraphs(&earlier.part.text) }{ for reveal.map(|text| paragraphs(text)) }</> }
@@ -77,9 +77,9 @@ fn before(played: &PlayedScene, step: usize) -> Html {
 
 fn button(store: &Store, quiz: &Quiz, state: QuestionState) -> Html {
     let label = match state {
-        QuestionState::Playing => texts::scenes::skip(),
-        QuestionState::Open => texts::scenes::choose_answer(),
-        QuestionState::Guessed => texts::scenes::show_answer(),
+        QuestionState::Playing => texts::lesson_texts::skip(),
+        QuestionState::Open => texts::lesson_texts::choose_answer(),
+        QuestionState::Guessed => texts::lesson_texts::show_answer(),
         QuestionState::Answered if quiz.answers.len() < quiz.questions.len() => texts::quiz::next(),
         QuestionState::Answered => texts::quiz::to_result(),
         QuestionState::Left => texts::quiz::to_question(),

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
 use crate::model::{Item, Quiz, QuizAnswer};
@@ -23,10 +23,10 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
     };
     let mistake = |(_, answer): (usize, &&QuizAnswer)| {
         let lesson = answer.question.lesson;
-        let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(lesson)));
+        let open = SessionCommand::OpenLesson(Rc::new(LessonSource::BuiltIn(lesson)));
         html! {
             <li key={lesson.name}>
-                <Button test_id={format!("scene-{}", lesson.name)} label={words::lessons::title(Item::Lesson(lesson))}
+                <Button test_id={format!("lesson-{}", lesson.name)} label={words::lessons::title(Item::Lesson(lesson))}
                     weight={Weight::Row} onclick={store.on_click(open)} />
                 <p>{ answer.remember.as_ref().map(text_html) }</p>
             </li>

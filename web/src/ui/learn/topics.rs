@@ -82,7 +82,7 @@ fn row(store: &Store, progress: &Progress, item: Item) -> Html {
     let (kind, own_sign) = if item.is_task() {
         ("task", LuFlag)
     } else {
-        ("scene", LuPlay)
+        ("lesson", LuPlay)
     };
     let (state, sign, remark) = match progress.place(item) {
         _ if progress.is_done(item) => ("done", LuCheck, learn::done().to_owned()),

@@ -215,15 +215,15 @@ impl Subject {
     }
 
     fn of_lesson(view: &View) -> Option<Self> {
-        let scene = view.throttled.lesson.as_ref()?;
-        let step = scene.pauses[scene.current].step + 1;
+        let lesson = view.throttled.lesson.as_ref()?;
+        let step = lesson.pauses[lesson.current].step + 1;
         let asked = view
             .quiz
             .as_ref()
             .and_then(|quiz| Some((quiz.present? + 1, quiz.questions.len())));
         let place = match asked {
             Some((number, questions)) => phrase!(texts::quiz::Number, number, questions),
-            None => phrase!(texts::header::Step, step, steps = scene.played.steps.len()),
+            None => phrase!(texts::header::Step, step, steps = lesson.played.steps.len()),
         };
         let label = match view.screen {
             Screen::ExploreLesson(_) => texts::explore::back(),
@@ -231,12 +231,12 @@ impl Subject {
             Screen::TableExample | Screen::TableVote => texts::log_table::back(),
             Screen::Practice(_) => texts::practice::back(),
             _ if asked.is_some() => texts::quiz::leave(),
-            _ => texts::scenes::leave(),
+            _ => texts::lesson_texts::leave(),
         };
         Some(Self {
-            title: scene.played.title.to_string(),
+            title: lesson.played.title.to_string(),
             place: Some(place.text()),
-            test_id: "leave-scene",
+            test_id: "leave-lesson",
             label,
             leave: SessionCommand::LeaveLesson,
         })

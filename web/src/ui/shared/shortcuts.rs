@@ -209,7 +209,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     }
     Some(match key {
         "t" | "T" => OPEN_FORM,
-        "m" | "M" => SessionCommand::EnlargeCatalogs(!view.picture_choice.has_enlarged_catalogs()),
+        "m" | "M" => SessionCommand::EnlargeCatalogs(!view.view_choice.has_enlarged_catalogs()),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
         "j" | "J" => SessionCommand::NextPhase,
         "p" | "P" => pause_or_wake(view)?,
@@ -290,11 +290,11 @@ fn is_waiting(view: &View) -> bool {
 }
 
 /// The answer that a letter chooses, while the question of a lesson is open.
-fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
-    let pause = scene.pauses[scene.current];
-    let asked = scene.played.steps[pause.step].question.as_ref();
+fn answer(key: &str, lesson: &LessonView) -> Option<SessionCommand> {
+    let pause = lesson.pauses[lesson.current];
+    let asked = lesson.played.steps[pause.step].question.as_ref();
     let question = asked?;
-    if !scene.waits_for_answer() {
+    if !lesson.waits_for_answer() {
         return None;
     }
     let index = ["a", "b", "c", "d", "e", "f", "g", "h"]
@@ -306,19 +306,19 @@ fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
 /// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
 /// land there, and so would the keys that go on with the lesson.
 fn letters_type(view: &View) -> bool {
-    let asks = |scene: &LessonView| {
-        let step = &scene.played.steps[scene.pauses[scene.current].step];
-        step.question.is_some() && !scene.left
+    let asks = |lesson: &LessonView| {
+        let step = &lesson.played.steps[lesson.pauses[lesson.current].step];
+        step.question.is_some() && !lesson.left
     };
     view.page == PageView::Full && !view.throttled.lesson.as_ref().is_some_and(asks)
 }
 
 /// The command for a key in a lesson, where the arrows and a slide remote move between the pauses.
 fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
-    let scene = view.throttled.lesson.as_ref()?;
+    let lesson = view.throttled.lesson.as_ref()?;
     Some(match key {
         "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp"
-            if scene.left && view.steps_beside_lesson() =>
+            if lesson.left && view.steps_beside_lesson() =>
         {
             return None;
         }
@@ -327,7 +327,7 @@ fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
         "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,
         // When the class votes by phone, letters choose no answer, and keep their meanings of the presenter mode.
         _ if view.has_class() => return None,
-        _ => return answer(key, scene),
+        _ => return answer(key, lesson),
     })
 }
 
@@ -447,7 +447,7 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
         "," => match view.lesson_chart() {
             Some(chart) => ExperimentCommand::Show(chart).into(),
-            None => SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system)),
+            None => SessionCommand::ShowView(next_picture(view.picture, view.setup.system)),
         },
         ">" => SessionCommand::SkipToOutcome,
         "Home" => SessionCommand::GoTo(0),

@@ -22,7 +22,7 @@ struct Kind {
 
 const KINDS: [Kind; 4] = [
     Kind {
-        name: "scene.md",
+        name: "lesson.md",
         title: teach::lessons,
         example: include_str!("../../../../docs/scenes/an-election.md"),
         manual: ManualPage::WritingLessons,
@@ -72,7 +72,7 @@ pub(super) fn tile(store: &Store) -> Html {
     html! {
         <Tile title={teach::files()} note={teach::files_note()}>
             <div class="file-kinds">{ for KINDS.map(row) }</div>
-            <FileButton test_id="open-scene" input_test_id="scene-file" label={teach::open_file()}
+            <FileButton test_id="open-lesson" input_test_id="lesson-file" label={teach::open_file()}
                 accept=".md,text/markdown" on_file={OnFile::Unread(store.open_file())} />
         </Tile>
     }

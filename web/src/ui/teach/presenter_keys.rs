@@ -97,7 +97,7 @@ pub(crate) fn KeyLine() -> Html {
         view.throttled
             .lesson
             .as_ref()
-            .is_some_and(|scene| scene.left)
+            .is_some_and(|lesson| lesson.left)
     });
     let (steps_through, moves_by_phases) =
         use_view(|view| (view.steps_beside_lesson(), view.moves_by_phases()));

@@ -28,7 +28,7 @@ use crate::ui::teach::slide::Slide;
 #[component]
 pub(crate) fn Presenting() -> Html {
     let store = use_store();
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let class = use_view(|view| view.class.opened().cloned());
     let is_prompted = use_view(|view| view.lecture.prompt().is_some());
@@ -38,32 +38,32 @@ pub(crate) fn Presenting() -> Html {
         view.followed_plan()
             .map(|plan| (plan.place.part + 1).to_string())
     });
-    let waiting = scene.as_ref().filter(|it| it.arrived && !it.left);
+    let waiting = lesson.as_ref().filter(|it| it.arrived && !it.left);
     let pause = waiting.map(|it| (it.current + 1).to_string());
     let has_futures = use_view(|view| view.throttled.forecast.is_some());
-    let vote = scene
+    let vote = lesson
         .clone()
         .zip(class)
-        .filter(|(scene, class)| {
-            is_voting(scene, class) && !is_prompted && !shows_slide && !has_futures
+        .filter(|(lesson, class)| {
+            is_voting(lesson, class) && !is_prompted && !shows_slide && !has_futures
         })
-        .map(|(scene, class)| html! { <Vote {scene} {class} /> });
+        .map(|(lesson, class)| html! { <Vote {lesson} {class} /> });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
     let on_sentence = store.on_click(OPEN_FORM);
-    let keeps_rule_line = use_view(View::has_outcomes) && scene.is_none();
+    let keeps_rule_line = use_view(View::has_outcomes) && lesson.is_none();
     let told = use_view(View::step_text);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     let main = use_lost_focus();
     let is_voting_now = vote.is_some();
-    let has_picture = !(is_voting_now || shows_slide || is_alone && scene.is_some());
+    let has_picture = !(is_voting_now || shows_slide || is_alone && lesson.is_some());
     let content = vote.unwrap_or_else(|| {
         if shows_slide {
             return html! { <Slide /> };
         }
-        if is_alone && let Some(asked) = scene.clone() {
+        if is_alone && let Some(asked) = lesson.clone() {
             return html! {
                 <div class="alone">
-                    <LessonQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
+                    <LessonQuestion lesson={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
                 </div>
             };
         }
@@ -82,7 +82,7 @@ pub(crate) fn Presenting() -> Html {
                         <TimeState />
                     </div>
                 </Views>
-                if let Some(scene) = scene { <LessonQuestion {scene} /> }
+                if let Some(lesson) = lesson { <LessonQuestion {lesson} /> }
                 if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
                 <UndoButtons />
                 // The keys of a lesson have this button among them.

@@ -2,7 +2,7 @@
 
 use glassraft_component::component;
 use glassraft_lessons::lecture::{self, Content};
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -24,12 +24,12 @@ impl SlideTexts {
     /// The texts of the slide that is shown, if there is one.
     pub(crate) fn shown(view: &View) -> Option<Self> {
         if view.lecture.talk().shows_takeaway {
-            let scene = view.throttled.lesson.as_ref()?;
-            let mut takeaway = scene.played.remember.clone()?;
+            let lesson = view.throttled.lesson.as_ref()?;
+            let mut takeaway = lesson.played.remember.clone()?;
             // A phone may have another language than the projector.
-            words::lessons::translation(scene.lesson.map(Item::Lesson)).apply(&mut takeaway);
+            words::lessons::translation(lesson.lesson.map(Item::Lesson)).apply(&mut takeaway);
             return Some(Self {
-                title: texts::scenes::remember().into(),
+                title: texts::lesson_texts::remember().into(),
                 lines: vec![(None, takeaway)],
             });
         }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_lessons::lecture::{LectureSource, built_in_lectures};
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
 use crate::model::{Item, ManualPage};
@@ -28,7 +28,7 @@ pub(super) fn Voting() -> Html {
     let onclick = move |_| {
         if let Some(lecture) = LectureSource::built_in(&name) {
             store.send(PlanCommand::Open(Rc::new(lecture)).into());
-        } else if let Some(lesson) = SceneSource::built_in(&name) {
+        } else if let Some(lesson) = LessonSource::built_in(&name) {
             store.send(SessionCommand::OpenLesson(Rc::new(lesson)));
         }
         store.send(ClassCommand::Open.into());

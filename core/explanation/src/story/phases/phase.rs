@@ -45,7 +45,7 @@ pub enum Content {
     /// The caption says what a step would say at the phase's event.
     Stop,
     /// The caption is only the narrator's sentence about the phase's event.
-    Sentence,
+    Caption,
     /// The leader receives a client's write, and appends it.
     Request { leader: NodeId, subject: Subject },
     /// The entry is on its way to the followers.

@@ -253,7 +253,7 @@ impl Phases {
                         .is_none_or(|last| frame.at >= last.at + TRAFFIC_INTERVAL_US)
                 {
                     self.offers.push(Offer {
-                        content: Content::Sentence,
+                        content: Content::Caption,
                         ..Offer::new(Stage::Majority, Rank::Traffic, news.event)
                     });
                 }

@@ -8,7 +8,7 @@ use glassraft_world::{Event, EventId, EventKind, Milestone, SystemKind};
 
 use super::phase::{Content, Rank};
 use crate::fact::Fact;
-use crate::narration::{Sentence, Subject, describe};
+use crate::narration::{Caption, Subject, describe};
 use crate::stop::{ReadStep, Tampered};
 use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
@@ -105,11 +105,11 @@ impl Offer {
             // An election.
             (Topic::Election, E::Stood(_) | E::Polled | E::Split(_), _) => offer(Rank::Detail),
             (Topic::Election, E::Voted(_), _) if news.is_first && !keeps_rules => {
-                offer(Rank::Detail).saying(Content::Sentence)
+                offer(Rank::Detail).saying(Content::Caption)
             }
             (Topic::Election, E::Ignored(_), _) => offer(Rank::Detail).shared(Shared::Ignoring),
             (Topic::Election, E::Elected(_) | E::Won, _) => {
-                offer(Rank::Election).saying(Content::Sentence)
+                offer(Rank::Election).saying(Content::Caption)
             }
 
             // A node catches up.
@@ -163,7 +163,7 @@ impl Offer {
                 offer(Rank::Result).saying(if is_early {
                     Content::Stop
                 } else {
-                    Content::Sentence
+                    Content::Caption
                 })
             }
             (Topic::Members(_), E::Decided | E::DecidedByDisk | E::Committed, _) => {
@@ -179,7 +179,7 @@ impl Offer {
                 offer(Rank::Detail).shared(Shared::Storing)
             }
             (_, E::Responded, Some(_)) if !step.iter().any(|it| it.story_event.is_decision()) => {
-                offer(Rank::Result).saying(Content::Sentence)
+                offer(Rank::Result).saying(Content::Caption)
             }
             (_, E::Responded | E::Failed(_) | E::Unanswered(_) | E::Found(_), _) => {
                 offer(Rank::Result)
@@ -229,7 +229,7 @@ impl Offer {
         };
         Some(match fact {
             Fact::Started if event.at == 0 => {
-                offer(Stage::Restart, Rank::Result).saying(Content::Sentence)
+                offer(Stage::Restart, Rank::Result).saying(Content::Caption)
             }
             Fact::Started => offer(Stage::Restart, Rank::Election),
             Fact::Crashed { .. } | Fact::Halted(_) => offer(Stage::Crash, Rank::Election),
@@ -237,7 +237,7 @@ impl Offer {
             Fact::Appended { replaces: true, .. } => {
                 offer(Stage::Repair, Rank::Result).shared(Shared::Deleting)
             }
-            Fact::Installed(_) if was_follower() && trace.system_kind().has_raft_log() => {
+            Fact::Installed(_) if was_follower() && trace.system().has_raft_log() => {
                 offer(Stage::Repair, Rank::Result).shared(Shared::Installing)
             }
             Fact::Moved { .. } => offer(Stage::Incident, Rank::Result),
@@ -257,7 +257,7 @@ impl Offer {
                 offer(Stage::Request, Rank::Result)
             }
             _ if matches!(event.kind, EventKind::Stream { .. })
-                && !matches!(describe(event), Sentence::Routine(_)) =>
+                && !matches!(describe(event), Caption::Routine(_)) =>
             {
                 offer(Stage::Answer, Rank::Result)
             }

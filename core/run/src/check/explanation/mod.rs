@@ -55,7 +55,7 @@ pub struct LostWrite {
 /// kept, and for other systems.
 #[must_use]
 pub fn to_explain(observer: &RunObserver) -> Option<(Promise, EventId)> {
-    if observer.system_kind() != SystemKind::Maelstrom {
+    if observer.system() != SystemKind::Maelstrom {
         return None;
     }
     // What the clients have seen says most to a reader.

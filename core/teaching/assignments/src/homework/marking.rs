@@ -13,8 +13,8 @@ use super::choice;
 use super::row::{HEADINGS, Row, Verdict};
 use super::{Earned, Results, Roster, Student};
 
-/// The longest list of deeds in a note.
-const MAX_DEEDS_CHARS: usize = 70;
+/// The longest list of actions in a note.
+const MAX_ACTIONS_CHARS: usize = 70;
 
 /// The check of a class's links to a single task. It works in slices, so that the app stays responsive.
 pub struct Marking {
@@ -287,13 +287,16 @@ impl Marking {
         if let Some(copy @ Likeness::Copy(_)) = likeness {
             return Finding::without_run(Verdict::Copy, copy);
         }
-        let deeds: Vec<&str> = judge
-            .counted_deeds()
+        let student_actions: Vec<&str> = judge
+            .counted_actions()
             .iter()
-            .map(|deed| deed.text.as_str())
+            .map(|student_action| student_action.text.as_str())
             .collect();
         let (verdict, account) = match judge.solved() {
-            Some(_) => (Verdict::Solved, shorten(&deeds.join(", "), MAX_DEEDS_CHARS)),
+            Some(_) => (
+                Verdict::Solved,
+                shorten(&student_actions.join(", "), MAX_ACTIONS_CHARS),
+            ),
             None => (Verdict::Open, judge.missing()),
         };
         let mut notes = vec![account];
@@ -301,7 +304,7 @@ impl Marking {
         notes.extend(review.behaviour_note());
         Finding {
             verdict,
-            actions: Some(deeds.len()),
+            actions: Some(student_actions.len()),
             credit: (!matches!(likeness, Some(Likeness::Namesake(_))))
                 .then(|| judge.credit().share_of(100)),
             note: notes.join("; "),

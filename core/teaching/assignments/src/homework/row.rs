@@ -39,7 +39,7 @@ pub struct Row {
     /// The part of the address after `#`; empty if nothing was handed in.
     pub link: String,
     pub verdict: Verdict,
-    /// The number of deeds, up to the solution if there is one. `None` if the run was not judged.
+    /// The number of actions, up to the solution if there is one. `None` if the run was not judged.
     pub actions: Option<usize>,
     /// What was done, what is missing, or what is wrong.
     pub note: String,

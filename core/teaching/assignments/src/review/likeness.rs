@@ -11,8 +11,8 @@ use glassraft_share::link;
 
 use super::person::{Person, Sameness};
 
-/// The number of deeds at the beginning of a run that are compared with those of others.
-const MAX_COMPARED_DEEDS: usize = 100;
+/// The number of actions at the beginning of a run that are compared with those of others.
+const MAX_COMPARED_ACTIONS: usize = 100;
 
 /// How a run resembles an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,12 +23,12 @@ pub enum Likeness {
     Repeated(usize),
     /// This line has the same run, and may or may not be the same student's.
     Namesake(usize),
-    /// The run's first deeds are those of another student.
+    /// The run's first actions are those of another student.
     Beginning {
         /// The line of the other student.
         line: usize,
-        /// The number of deeds that the two runs share.
-        deeds: usize,
+        /// The number of actions that the two runs share.
+        student_actions: usize,
     },
     /// The run is that of the task's own solution.
     Model,
@@ -47,11 +47,20 @@ impl fmt::Display for Likeness {
                 );
             }
             Self::Copy(line) => write!(f, "the same run as line {line}"),
-            Self::Beginning { line, deeds: 1 } => {
+            Self::Beginning {
+                line,
+                student_actions: 1,
+            } => {
                 write!(f, "the first action is that of line {line}")
             }
-            Self::Beginning { line, deeds } => {
-                write!(f, "the first {deeds} actions are those of line {line}")
+            Self::Beginning {
+                line,
+                student_actions,
+            } => {
+                write!(
+                    f,
+                    "the first {student_actions} actions are those of line {line}"
+                )
             }
             Self::Model => f.write_str("the same run as the model solution"),
         }?;
@@ -59,7 +68,7 @@ impl fmt::Display for Likeness {
     }
 }
 
-/// A deed in the tree of beginnings: the run's seed, the number of the deed before it, its time and its text.
+/// An action in the tree of beginnings: the run's seed, the number of the action before it, its time and its text.
 type Step = (u64, usize, Micros, String);
 
 /// The runs of one task that were judged so far, each with the first student who handed it in.
@@ -85,7 +94,7 @@ impl SeenRuns {
         judge: &Judge,
     ) -> Option<Likeness> {
         let own = fingerprint(recording, judge)?;
-        if judge.counted_deeds().is_empty() {
+        if judge.counted_actions().is_empty() {
             return None;
         }
         if let Some(first) = self.whole.get(&own) {
@@ -103,15 +112,26 @@ impl SeenRuns {
     fn add_beginning(&mut self, person: &Rc<Person>, seed: u64, judge: &Judge) -> Option<Likeness> {
         let mut before = 0;
         let mut shared = None;
-        for (deeds, deed) in (1..=MAX_COMPARED_DEEDS).zip(judge.counted_deeds()) {
+        for (student_actions, student_action) in
+            (1..=MAX_COMPARED_ACTIONS).zip(judge.counted_actions())
+        {
             let new = (self.beginnings.len() + 1, Rc::clone(person));
-            let step = (seed, before, deed.moment.at, deed.text.clone());
+            let step = (
+                seed,
+                before,
+                student_action.moment.at,
+                student_action.text.clone(),
+            );
             let (number, first) = self.beginnings.entry(step).or_insert(new);
             // Everyone who pauses before acting takes the first action at the same moment.
-            let is_telling = deeds > 1 || deed.moment.at > judge.task().start.at;
+            let is_telling =
+                student_actions > 1 || student_action.moment.at > judge.task().start.at;
             if is_telling && first.sameness(person) != Sameness::Same {
                 let line = first.line();
-                shared = Some(Likeness::Beginning { line, deeds });
+                shared = Some(Likeness::Beginning {
+                    line,
+                    student_actions,
+                });
             }
             before = *number;
         }

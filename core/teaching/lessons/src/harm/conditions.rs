@@ -3,13 +3,16 @@
 use glassraft_base::{Wording, wording};
 use glassraft_world::orders::RuleChange;
 
-use super::findings::Harm;
+use super::findings::ChangeVerdict;
 
 /// The sentences that follow a verdict: when the harm occurs, or why there is none, and what was tried to find worse.
 /// There are none for a change that violates a property other than Persistent Vote.
 #[must_use]
 pub fn conditions(change: RuleChange) -> Vec<Wording> {
-    let is_mild = matches!(Harm::of(change), Harm::Time | Harm::NotFound);
+    let is_mild = matches!(
+        ChangeVerdict::of(change),
+        ChangeVerdict::Time | ChangeVerdict::NotFound
+    );
     // `tests/support/src/hardships.rs` has these runs.
     let tried = is_mild.then(|| wording!("We tried it with long logs, membership changes, snapshots, slow links, one-way cuts and unequal clocks, alone and combined."));
     explanation(change).into_iter().chain(tried).collect()

@@ -15,7 +15,7 @@ const STAR: &str = "* ";
 
 /// The worst that a change is known to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum ChangeVerdict {
     /// A run violates this property. Other runs may violate others.
     Safety(Promise),
     /// After a script, no [write](Script::WRITE) succeeds, although it does with the correct rule.
@@ -26,7 +26,7 @@ pub enum Harm {
     NotFound,
 }
 
-impl Harm {
+impl ChangeVerdict {
     /// The verdict on a change.
     #[must_use]
     pub fn of(change: RuleChange) -> Self {
@@ -42,7 +42,7 @@ impl Harm {
     }
 }
 
-impl fmt::Display for Harm {
+impl fmt::Display for ChangeVerdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Safety(promise) => write!(f, "violates {}", promise.name()),
@@ -61,7 +61,11 @@ impl Script {
             .skip(1)
             .filter(|line| !line.starts_with(STAR));
         let start = lines.next()?.strip_prefix("logs: ")?.parse().ok()?;
-        let write = matches!(Harm::of(change), Harm::Progress | Harm::Time).then_some(Self::WRITE);
+        let write = matches!(
+            ChangeVerdict::of(change),
+            ChangeVerdict::Progress | ChangeVerdict::Time
+        )
+        .then_some(Self::WRITE);
         Some(Self::new(
             start,
             lines.chain(write).map(str::to_owned).collect(),

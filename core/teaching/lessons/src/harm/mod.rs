@@ -18,8 +18,8 @@ mod tasks;
 
 pub use comparison::Comparison;
 pub use conditions::conditions;
+pub use findings::ChangeVerdict;
 pub(crate) use findings::Fact;
-pub use findings::Harm;
 pub use script::{PlayedScript, Script, ScriptStep};
 pub use searched::Searched;
 pub use tasks::has_task;

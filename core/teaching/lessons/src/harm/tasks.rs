@@ -2,7 +2,7 @@
 
 use glassraft_world::orders::RuleChange;
 
-use super::findings::{Fact, Harm};
+use super::findings::{ChangeVerdict, Fact};
 use super::script::Script;
 
 /// Whether the change can violate a property or stop progress, which is all that a judge can see in one run. A task about
@@ -16,10 +16,10 @@ pub fn has_task(change: RuleChange) -> bool {
                 || line.starts_with("set") && !line.starts_with("set manual")
         })
     };
-    match Harm::of(change) {
+    match ChangeVerdict::of(change) {
         _ if Fact::NoTask.about(change).is_some() => false,
-        Harm::Safety(_) => true,
-        Harm::Progress => Script::of(change).is_some_and(is_fair),
+        ChangeVerdict::Safety(_) => true,
+        ChangeVerdict::Progress => Script::of(change).is_some_and(is_fair),
         _ => false,
     }
 }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use crate::scene::{Answer, Reader, SceneError, Text};
+use crate::lesson::{Answer, LessonError, Reader, Text};
 
 use super::part::Line;
 
@@ -24,7 +24,7 @@ pub(super) enum Block {
 }
 
 /// Reads the blocks, each with the line in which its text begins.
-pub(super) fn blocks(source: &str) -> Result<Vec<(usize, Block)>, SceneError> {
+pub(super) fn blocks(source: &str) -> Result<Vec<(usize, Block)>, LessonError> {
     let prepared = without_dividers(source);
     let mut reader = Reader::new(&prepared, "lecture");
     let mut all = Vec::new();
@@ -101,7 +101,7 @@ fn skip(reader: &mut Reader<'_>, block: &Range<usize>) {
 }
 
 /// The items of a list, which is numbered if it has a `first` number.
-fn items(reader: &mut Reader<'_>, first: Option<u64>) -> Result<Vec<Line>, SceneError> {
+fn items(reader: &mut Reader<'_>, first: Option<u64>) -> Result<Vec<Line>, LessonError> {
     let mut lines = Vec::new();
     while let Some((Event::Start(Tag::Item), item)) = reader.events.next() {
         let is_paragraph = |(event, _): &(Event<'_>, _)| *event == Event::Start(Tag::Paragraph);
@@ -113,7 +113,7 @@ fn items(reader: &mut Reader<'_>, first: Option<u64>) -> Result<Vec<Line>, Scene
         };
         if let Some((Event::Start(_), more)) = reader.events.next_if(is_rest) {
             let reason = "an item of a list must be a single paragraph";
-            return Err(SceneError::new(reader.line(&more), reason));
+            return Err(LessonError::new(reader.line(&more), reason));
         }
         let number = first.map(|number| format!("{}.", number + lines.len() as u64));
         let marker = number.or_else(|| Some("•".to_owned()));
@@ -122,7 +122,7 @@ fn items(reader: &mut Reader<'_>, first: Option<u64>) -> Result<Vec<Line>, Scene
     Ok(lines)
 }
 
-fn notes(reader: &mut Reader<'_>) -> Result<Vec<Text>, SceneError> {
+fn notes(reader: &mut Reader<'_>) -> Result<Vec<Text>, LessonError> {
     let mut paragraphs = Vec::new();
     while let Some((event, range)) = reader.events.next() {
         match event {

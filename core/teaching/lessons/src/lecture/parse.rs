@@ -2,7 +2,9 @@
 
 use glassraft_base::stdio::clean_text;
 
-use crate::scene::{SceneError, SceneSource, mentions_experiment, named_values, with_plain_blanks};
+use crate::lesson::{
+    LessonError, LessonSource, mentions_experiment, named_values, with_plain_blanks,
+};
 
 use super::blocks::{Block, blocks};
 use super::heading::{Heading, Kind, seconds, unquoted};
@@ -25,7 +27,7 @@ impl Lecture {
     ///
     /// # Errors
     /// The first mistake in the file, with its line.
-    pub fn parse(source: &str) -> Result<Self, SceneError> {
+    pub fn parse(source: &str) -> Result<Self, LessonError> {
         let mut sections = Vec::<Section>::new();
         let mut total = None;
         for (line, block) in blocks_of(source)? {
@@ -35,25 +37,25 @@ impl Lecture {
                 }
                 (Block::Heading(heading), _) => sections.push(Section::new(line, heading)),
                 (other, Some(section)) => section.add(line, other)?,
-                (_, None) => return Err(SceneError::new(1, NO_TITLE)),
+                (_, None) => return Err(LessonError::new(1, NO_TITLE)),
             }
             if sections.len() > MAX_PARTS {
                 let reason = format!("a lecture can have at most {MAX_PARTS} parts");
-                return Err(SceneError::new(line, reason));
+                return Err(LessonError::new(line, reason));
             }
         }
         let finished = sections.into_iter().map(Section::finish);
         let (mut parts, mut lengths): (Vec<Part>, Vec<Length>) =
             finished.collect::<Result<_, _>>()?;
         let Some(Content::Slide(first)) = parts.first().map(|part| &part.content) else {
-            return Err(SceneError::new(1, NO_TITLE));
+            return Err(LessonError::new(1, NO_TITLE));
         };
         let title = first.title.to_string();
         // The title slide is shown while the class arrives, so the clock starts after it.
         lengths[0] = Length::Fixed(0);
         let (line, total_s) = total.unzip();
         let times = schedule(&lengths, total_s)
-            .map_err(|reason| SceneError::new(line.unwrap_or(1), reason))?;
+            .map_err(|reason| LessonError::new(line.unwrap_or(1), reason))?;
         for (part, planned_s) in parts.iter_mut().zip(times) {
             part.planned_s = planned_s;
         }
@@ -61,10 +63,10 @@ impl Lecture {
     }
 }
 
-fn blocks_of(source: &str) -> Result<Vec<(usize, Block)>, SceneError> {
+fn blocks_of(source: &str) -> Result<Vec<(usize, Block)>, LessonError> {
     if source.len() > MAX_LECTURE_BYTES {
         let reason = format!("a lecture can be at most {MAX_LECTURE_BYTES} bytes long");
-        return Err(SceneError::new(1, reason));
+        return Err(LessonError::new(1, reason));
     }
     blocks(&with_plain_blanks(&clean_text(source)))
 }
@@ -74,12 +76,12 @@ fn read_settings(
     first: usize,
     settings: &str,
     sections: &mut Vec<Section>,
-) -> Result<Option<(usize, u32)>, SceneError> {
+) -> Result<Option<(usize, u32)>, LessonError> {
     let mut total = None;
     for named in named_values(first, settings, &[]) {
         let line = named.line;
         let value = unquoted(&named.value);
-        let refuse = |reason: String| Err(SceneError::new(line, reason));
+        let refuse = |reason: String| Err(LessonError::new(line, reason));
         match &*named.name.to_lowercase() {
             "lecture" | "title" if sections.is_empty() => {
                 sections.push(Section::new(line, format!("Slide: {value}")));
@@ -134,7 +136,7 @@ fn has_experiment(source: &str) -> bool {
 pub fn with_lesson_files(
     source: &str,
     mut read: impl FnMut(&str) -> Result<String, String>,
-) -> Result<String, SceneError> {
+) -> Result<String, LessonError> {
     let all = blocks_of(source)?;
     let mut lines = Vec::from_iter(clean_text(source).lines().map(str::to_owned));
     for (line, block) in all {
@@ -143,9 +145,9 @@ pub fn with_lesson_files(
         };
         let heading = Heading::read(&typed);
         if heading.kind == Kind::Lesson && is_file(heading.name()) {
-            let text = read(heading.name()).map_err(|reason| SceneError::new(line, reason))?;
-            let link = SceneSource::Text(text).to_fragment();
-            let fragment = link.ok_or_else(|| SceneError::new(line, "the lesson is too long"))?;
+            let text = read(heading.name()).map_err(|reason| LessonError::new(line, reason))?;
+            let link = LessonSource::Text(text).to_fragment();
+            let fragment = link.ok_or_else(|| LessonError::new(line, "the lesson is too long"))?;
             lines[line - 1] = lines[line - 1].replacen(heading.subject, &format!("#{fragment}"), 1);
         }
     }

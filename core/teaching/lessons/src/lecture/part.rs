@@ -6,7 +6,7 @@ use glassraft_experiments::Experiment;
 use glassraft_logs::Table;
 use glassraft_world::orders::RuleChange;
 
-use crate::scene::{SceneSource, Text, Translation};
+use crate::lesson::{LessonSource, Text, Translation};
 
 use super::vote::Vote;
 
@@ -28,7 +28,7 @@ pub enum Content {
     /// A title with a few lines of text.
     Slide(Slide),
     /// A built-in lesson, or one by the author.
-    Lesson(SceneSource),
+    Lesson(LessonSource),
     /// The questions about a table of logs, followed by an example on real nodes.
     Table(Table),
     /// The question of what a changed rule does, followed by the run that shows it.

@@ -6,8 +6,8 @@ use glassraft_raft::load_order;
 use glassraft_share::link;
 use glassraft_world::orders::RuleChange;
 
-use crate::scene::{
-    Answer, Scene, SceneError, ScenePlayer, SceneSource, Text, built_in_scenes, line_of_text,
+use crate::lesson::{
+    Answer, Lesson, LessonError, LessonPlayer, LessonSource, Text, built_in_lessons, line_of_text,
     mentions_experiment, read_experiment, right_answer,
 };
 
@@ -74,9 +74,9 @@ impl Section {
         }
     }
 
-    pub(super) fn add(&mut self, line: usize, block: Block) -> Result<(), SceneError> {
+    pub(super) fn add(&mut self, line: usize, block: Block) -> Result<(), LessonError> {
         let heading @ Heading { kind, subject, .. } = Heading::read(&self.heading);
-        let refuse = |reason: &str| Err(SceneError::new(line, reason));
+        let refuse = |reason: &str| Err(LessonError::new(line, reason));
         match block {
             Block::Paragraph(text) if text.to_string().starts_with("##") => {
                 return refuse("a heading needs a blank after `##'");
@@ -93,7 +93,7 @@ impl Section {
             }
             Block::Table(text) if heading.takes_experiment() => {
                 let read = read_experiment(text.trim());
-                self.experiment = Some(read.map_err(|reason| SceneError::new(line, reason))?);
+                self.experiment = Some(read.map_err(|reason| LessonError::new(line, reason))?);
             }
             Block::Table(text) if mentions_experiment(&text) && kind == Kind::Slide => {
                 return refuse("the heading above an experiment must be just `## Experiment'");
@@ -117,11 +117,11 @@ impl Section {
     }
 
     /// The part, whose time is not planned yet, and its length.
-    pub(super) fn finish(mut self) -> Result<(Part, Length), SceneError> {
+    pub(super) fn finish(mut self) -> Result<(Part, Length), LessonError> {
         let typed = std::mem::take(&mut self.heading);
         let line = self.line;
         let heading = Heading::read(&typed);
-        let located = |reason: String| SceneError::new(line, reason);
+        let located = |reason: String| LessonError::new(line, reason);
         let (content, minutes) = match heading.kind {
             Kind::Slide
                 if typed.starts_with(heading.subject)
@@ -168,8 +168,8 @@ impl Section {
         Ok(Content::Slide(Slide { title, lines }))
     }
 
-    fn vote(&mut self, heading: &Heading<'_>) -> Result<Content, SceneError> {
-        let located = |reason: String| SceneError::new(self.line, reason);
+    fn vote(&mut self, heading: &Heading<'_>) -> Result<Content, LessonError> {
+        let located = |reason: String| LessonError::new(self.line, reason);
         let Some((line, offered, preceding)) = self.answers.take() else {
             let reason = "a vote needs answers, such as `- [ ] Yes' and `- [x] No'";
             return Err(located(reason.to_owned()));
@@ -226,8 +226,9 @@ fn meant_heading(title: &str) -> Option<String> {
             .any(|word| word.starts_with(beginning))
     };
     let is_reserved =
-        |lesson| !matches!(lesson, SceneSource::BuiltIn(it) if LATER_LESSONS.contains(&it.name));
-    if SceneSource::built_in(last_word).is_some_and(is_reserved) || has("les") && is_file(last_word)
+        |lesson| !matches!(lesson, LessonSource::BuiltIn(it) if LATER_LESSONS.contains(&it.name));
+    if LessonSource::built_in(last_word).is_some_and(is_reserved)
+        || has("les") && is_file(last_word)
     {
         Some(format!("Lesson: {last_word}"))
     } else if RuleChange::from_name(last_word).is_some() {
@@ -256,10 +257,10 @@ fn check_room<'a>(texts: impl Iterator<Item = &'a Text>) -> Result<(), String> {
     Ok(())
 }
 
-fn read_table(line: usize, text: &str) -> Result<Table, SceneError> {
+fn read_table(line: usize, text: &str) -> Result<Table, LessonError> {
     text.parse().map_err(|error: TableError| {
         let offset = error.place().map_or(0, |(row, _)| row - 1);
-        SceneError::new(line + offset, format!("the table cannot be read: {error}"))
+        LessonError::new(line + offset, format!("the table cannot be read: {error}"))
     })
 }
 
@@ -278,17 +279,18 @@ fn change(name: &str) -> Result<(Content, u32), String> {
 fn lesson(name: &str) -> Result<(Content, u32), String> {
     let source = find_lesson(name)?;
     let inside =
-        |error: SceneError| format!("in line {} of this lesson, {}", error.line, error.reason);
-    let stated = Scene::parse(source.text()).map_err(inside)?.minutes();
-    if let SceneSource::Text(own) = &source {
+        |error: LessonError| format!("in line {} of this lesson, {}", error.line, error.reason);
+    let stated = Lesson::parse(source.text()).map_err(inside)?.minutes();
+    if let LessonSource::Text(own) = &source {
         play(own).map_err(inside)?;
     }
     let minutes = if stated == 0 { LESSON_MINUTES } else { stated };
     Ok((Content::Lesson(source), minutes))
 }
 
-fn find_lesson(name: &str) -> Result<SceneSource, String> {
-    if let Some(linked) = SceneSource::from_fragment(link::without_view(&link::fragment_of(name))) {
+fn find_lesson(name: &str) -> Result<LessonSource, String> {
+    if let Some(linked) = LessonSource::from_fragment(link::without_view(&link::fragment_of(name)))
+    {
         return linked.map(|(source, _)| source);
     }
     if is_file(name) {
@@ -297,17 +299,17 @@ fn find_lesson(name: &str) -> Result<SceneSource, String> {
         ));
     }
     let has_title =
-        |source: &str| Scene::parse(source).is_ok_and(|it| it.title().eq_ignore_ascii_case(name));
+        |source: &str| Lesson::parse(source).is_ok_and(|it| it.title().eq_ignore_ascii_case(name));
     let by_title = || {
-        built_in_scenes()
+        built_in_lessons()
             .find(|it| has_title(it.source))
-            .map(SceneSource::BuiltIn)
+            .map(LessonSource::BuiltIn)
     };
     let renamed = FORMER_TITLES
         .iter()
         .find(|(title, _)| title.eq_ignore_ascii_case(name));
     let current = renamed.map_or(name, |(_, lesson)| lesson);
-    let found = SceneSource::built_in(&current.to_lowercase()).or_else(by_title);
+    let found = LessonSource::built_in(&current.to_lowercase()).or_else(by_title);
     found
         .ok_or_else(|| format!("there is no lesson `{name}'; `glassraft lesson --list' lists them"))
 }
@@ -317,9 +319,9 @@ pub(super) fn is_file(name: &str) -> bool {
 }
 
 /// Plays a lesson on each of its systems, which checks what it expects.
-fn play(lesson: &str) -> Result<(), SceneError> {
-    for system in Scene::parse(lesson)?.system_kinds() {
-        ScenePlayer::new(Scene::parse_on(lesson, Some(*system))?)?.advance(|| false)?;
+fn play(lesson: &str) -> Result<(), LessonError> {
+    for system in Lesson::parse(lesson)?.systems() {
+        LessonPlayer::new(Lesson::parse_on(lesson, Some(*system))?)?.advance(|| false)?;
     }
     Ok(())
 }

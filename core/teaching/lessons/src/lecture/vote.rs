@@ -3,8 +3,8 @@
 use glassraft_base::NodeId;
 use glassraft_logs::Table;
 
-use crate::scene::Text;
-use crate::scene::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
+use crate::lesson::Text;
+use crate::lesson::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
 
 /// A multiple-choice question, which may be about a table of logs.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use glassraft_world::promises::Promise;
 
 use super::finding::Finding;
 use super::starts::{around_known_run, head_start};
-use crate::harm::Harm;
+use crate::harm::ChangeVerdict;
 
 /// How the reader's language writes what a [`Wording`] cannot translate.
 #[derive(Clone, Copy, Debug)]
@@ -192,13 +192,15 @@ fn about_change(
             change = change.label()
         ));
     }
-    if Harm::of(change) == Harm::Safety(Promise::PersistentVote) {
+    if ChangeVerdict::of(change) == ChangeVerdict::Safety(Promise::PersistentVote) {
         sentences.push(wording!(
             "The change “{change}” violates {property}, which the search does not check.",
             change = change.label(),
             property = (spelling.property)(Promise::PersistentVote)
         ));
-    } else if let (Harm::Safety(promise), None) = (Harm::of(change), &question.goal) {
+    } else if let (ChangeVerdict::Safety(promise), None) =
+        (ChangeVerdict::of(change), &question.goal)
+    {
         sentences.push(wording!(
             "On its own, the change “{change}” is known to violate {property}, in a run that this search did not cover.",
             change = change.label(),

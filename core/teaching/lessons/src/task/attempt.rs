@@ -1,6 +1,6 @@
 //! Plays console lines on a task, as a student would: its solution, for example.
 
-use crate::scene::{self, Command, SceneError, ScenePlayer};
+use crate::lesson::{self, Command, LessonError, LessonPlayer};
 use glassraft_base::Micros;
 use glassraft_run::Run;
 
@@ -38,22 +38,22 @@ impl Task {
     ///
     /// # Errors
     /// The task cannot be prepared, or a line fails that is not a client's.
-    pub fn attempt(&self, lines: &str) -> Result<Attempt, SceneError> {
-        self.play(scene::commands(self.system_kind(), 1, lines))
+    pub fn attempt(&self, lines: &str) -> Result<Attempt, LessonError> {
+        self.play(lesson::commands(self.system(), 1, lines))
     }
 
     /// Checks that doing nothing does not solve the task, and that its solution does. Returns the run of the solution.
     ///
     /// # Errors
     /// Doing nothing solves the task, the solution is missing or does not solve it, or the task cannot be played.
-    pub fn check(&self) -> Result<Attempt, SceneError> {
+    pub fn check(&self) -> Result<Attempt, LessonError> {
         if self.play(Vec::new())?.judge.solved().is_some() {
             let line = self.goals.first().map_or(1, |goal| goal.label.line);
-            return Err(SceneError::new(line, "doing nothing solves the task"));
+            return Err(LessonError::new(line, "doing nothing solves the task"));
         }
         if self.solution.is_empty() {
             let reason = "the solution is missing: add console lines below `## Solution'";
-            return Err(SceneError::new(self.solution_line.max(1), reason));
+            return Err(LessonError::new(self.solution_line.max(1), reason));
         }
         let attempt = self.play(self.solution.clone())?;
         if attempt.judge.solved().is_none() {
@@ -61,7 +61,7 @@ impl Task {
                 "the solution does not solve the task; {}",
                 attempt.judge.missing()
             );
-            return Err(SceneError::new(self.solution_line, reason));
+            return Err(LessonError::new(self.solution_line, reason));
         }
         attempt.judge.unknown_fact.clone().map_or(Ok(attempt), Err)
     }
@@ -71,9 +71,9 @@ impl Task {
     ///
     /// # Errors
     /// The task cannot be prepared, or a line fails that is not a client's.
-    pub fn solution_lines(&self) -> Result<Vec<String>, SceneError> {
+    pub fn solution_lines(&self) -> Result<Vec<String>, LessonError> {
         let (start, prepared) = self.prepare()?;
-        let mut player = ScenePlayer::of_lines(start, prepared.names, self.solution.clone());
+        let mut player = LessonPlayer::of_lines(start, prepared.names, self.solution.clone());
         while !player.advance(|| false).map_err(about_task)? {}
         let entries = player.console().entries();
         Ok(entries
@@ -81,9 +81,9 @@ impl Task {
             .collect())
     }
 
-    fn play(&self, lines: Vec<Command>) -> Result<Attempt, SceneError> {
+    fn play(&self, lines: Vec<Command>) -> Result<Attempt, LessonError> {
         let (start, prepared) = self.prepare()?;
-        let mut player = ScenePlayer::of_lines(start, prepared.names.clone(), lines);
+        let mut player = LessonPlayer::of_lines(start, prepared.names.clone(), lines);
         let mut judge = Judge::new(prepared.into());
         while !player.advance(|| true).map_err(about_task)? {
             judge.observe(player.run());

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use crate::scene::{SceneError, Text};
+use crate::lesson::{LessonError, Text};
 use glassraft_base::{Micros, RequestId, Wording, wording};
 use glassraft_console::{ConditionContext, Objective, Past, Progress};
 use glassraft_run::check::{Chronicle, RunObserver};
@@ -13,17 +13,17 @@ use glassraft_share::Position;
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent};
 
 use super::credit::Credit;
-use super::deeds::{Deed, Teller, outcome_of_command, outcome_of_request};
 use super::parse::about_task;
 use super::prepare::PreparedTask;
+use super::student_actions::{StudentAction, Teller, outcome_of_command, outcome_of_request};
 
 /// The maximum number of events that are judged: more than six hours of five idle nodes.
 const MAX_EVENTS: u64 = 5_000_000;
 
-/// The maximum number of deeds. A [`Chronicle`] remembers as many reads and writes.
-const MAX_DEEDS: usize = 1_000;
+/// The maximum number of a student's actions. A [`Chronicle`] remembers as many reads and writes.
+const MAX_STUDENT_ACTIONS: usize = 1_000;
 
-/// The maximum number of actions: a deed can have one for each link.
+/// The maximum number of recorded actions. One of a student's can have one for each link.
 const MAX_ACTIONS: usize = 10_000;
 
 /// The maximum number of moments at which the state of a goal changes.
@@ -43,7 +43,7 @@ pub struct GoalState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solved {
     pub moment: Position,
-    /// The number of deeds up to the solution.
+    /// The number of actions up to the solution.
     pub actions: usize,
     /// Why the solution worked. A paragraph is left out if it names a fact that the run did not have then.
     pub why: Vec<Text>,
@@ -73,21 +73,22 @@ pub struct Judge {
     /// The number of actions that were read, with those of the preparation.
     actions: usize,
     teller: Teller,
-    deeds: Vec<Deed>,
-    /// The requests and programs that owe a deed its outcome, with the index of the deed.
+    student_actions: Vec<StudentAction>,
+    /// The requests and programs that owe a student's action its outcome, with its index.
     open: Vec<(RequestId, usize)>,
-    /// The first deed that the task does not allow. From then on no goal holds.
+    /// The first action that the task does not allow. From then on no goal holds.
     foul: Option<String>,
     solved: Option<Solved>,
     /// Why a paragraph is missing in [`Solved::why`].
-    pub(super) unknown_fact: Option<SceneError>,
+    pub(super) unknown_fact: Option<LessonError>,
     has_given_up: bool,
 }
 
 /// Judges are equal if they have found the same.
 impl PartialEq for Judge {
     fn eq(&self, other: &Self) -> bool {
-        (&self.task, &self.changes, &self.deeds) == (&other.task, &other.changes, &other.deeds)
+        (&self.task, &self.changes, &self.student_actions)
+            == (&other.task, &other.changes, &other.student_actions)
             && (&self.solved, self.has_given_up) == (&other.solved, other.has_given_up)
     }
 }
@@ -115,7 +116,7 @@ impl Judge {
             best: 0,
             actions: 0,
             teller: Teller::new(setup.system),
-            deeds: Vec::new(),
+            student_actions: Vec::new(),
             open: Vec::new(),
             foul: None,
             solved: None,
@@ -178,18 +179,18 @@ impl Judge {
 
     /// What the student has done, the oldest first.
     #[must_use]
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn student_actions(&self) -> &[StudentAction] {
+        &self.student_actions
     }
 
-    /// The deeds up to the solution, or all of them if there is none.
+    /// The actions up to the solution, or all of them if there is none.
     #[must_use]
-    pub fn counted_deeds(&self) -> &[Deed] {
+    pub fn counted_actions(&self) -> &[StudentAction] {
         let count = self
             .solved
             .as_ref()
-            .map_or(self.deeds.len(), |solved| solved.actions);
-        &self.deeds[..count]
+            .map_or(self.student_actions.len(), |solved| solved.actions);
+        &self.student_actions[..count]
     }
 
     /// How far the attempt has come.
@@ -252,14 +253,15 @@ impl Judge {
                 self.read_deed(recorded, receipt);
             }
             self.actions += 1;
-            self.has_given_up |= self.actions > MAX_ACTIONS || self.deeds.len() > MAX_DEEDS;
+            self.has_given_up |=
+                self.actions > MAX_ACTIONS || self.student_actions.len() > MAX_STUDENT_ACTIONS;
         }
     }
 
     fn read_deed(&mut self, recorded: &RecordedAction, receipt: &Receipt) {
         if let Some(told) = self.teller.tell(recorded) {
             if told.extends_last {
-                self.deeds.pop();
+                self.student_actions.pop();
             }
             let answerer = match &recorded.action {
                 Action::Program {
@@ -268,8 +270,9 @@ impl Judge {
                 } => Some(*program),
                 _ => receipt.started,
             };
-            self.open.extend(answerer.map(|id| (id, self.deeds.len())));
-            self.deeds.push(Deed {
+            self.open
+                .extend(answerer.map(|id| (id, self.student_actions.len())));
+            self.student_actions.push(StudentAction {
                 moment: Position {
                     events: receipt.events.end,
                     at: recorded.at,
@@ -280,7 +283,10 @@ impl Judge {
         }
         let setup = &self.task.preparation.setup;
         if self.foul.is_none() && !self.task.allowed.has(&recorded.action, setup) {
-            let last = self.deeds.last().map(|deed| deed.text.clone());
+            let last = self
+                .student_actions
+                .last()
+                .map(|student_action| student_action.text.clone());
             self.foul = Some(last.unwrap_or_default());
         }
     }
@@ -318,8 +324,8 @@ impl Judge {
         if outcome.is_some()
             && let Some(place) = waiting
         {
-            let (_, deed) = self.open.remove(place);
-            self.deeds[deed].outcome = outcome;
+            let (_, student_action) = self.open.remove(place);
+            self.student_actions[student_action].outcome = outcome;
         }
     }
 
@@ -426,7 +432,7 @@ impl Judge {
         }
         self.solved = Some(Solved {
             moment,
-            actions: self.deeds.len(),
+            actions: self.student_actions.len(),
             why,
         });
     }
@@ -445,8 +451,8 @@ fn holding(states: &[GoalState]) -> usize {
     states.iter().filter(|state| state.holds).count()
 }
 
-fn not_allowed(deed: &str) -> Wording {
-    wording!("not allowed here: {command}", command = deed)
+fn not_allowed(student_action: &str) -> Wording {
+    wording!("not allowed here: {command}", command = student_action)
 }
 
 /// Whether an event changes nothing that a goal can ask for. Nearly all are such.

@@ -1,6 +1,6 @@
 //! Compares the start of a variant with the start of its task, so that whatever a text says of one is true of the other.
 
-use crate::scene::Renaming;
+use crate::lesson::Renaming;
 use glassraft_base::NodeId;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};

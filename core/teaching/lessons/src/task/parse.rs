@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use pulldown_cmark::HeadingLevel;
 
-use crate::scene::{
-    self, Block, BlockKind, Command, LOGS, LocatedText, MAX_SCENE_BYTES, NUMBER_OF_NODES,
-    NamedValue, Opening, Picture, Renaming, Scene, SceneError, Text,
+use crate::lesson::{
+    self, Block, BlockKind, Command, LOGS, Lesson, LessonError, LocatedText, MAX_LESSON_BYTES,
+    NUMBER_OF_NODES, NamedValue, Opening, Renaming, Text, ViewKind,
 };
 use glassraft_base::stdio::clean_text;
 use glassraft_run::systems;
@@ -41,7 +41,7 @@ pub struct Task {
     pub(super) opening: Opening,
     pub(super) seed: u64,
     pub(super) allowed: Allowed,
-    pub(super) picture: Option<Picture>,
+    pub(super) picture: Option<ViewKind>,
     pub(super) intro: Vec<LocatedText>,
     /// What is played before the student takes over.
     pub(super) preparation: Vec<Command>,
@@ -107,7 +107,7 @@ pub fn is_task(text: &str) -> bool {
         headings.any(|heading| section_name(heading.trim_start_matches('#')) == name)
     };
     has_heading(DECISIVE_GOAL)
-        || (has_heading(GOAL) || has_heading(WHY)) && Scene::parse(text).is_err()
+        || (has_heading(GOAL) || has_heading(WHY)) && Lesson::parse(text).is_err()
 }
 
 /// What a heading says before its colon, in small letters and with ordinary spaces.
@@ -119,7 +119,7 @@ pub(super) fn section_name(heading: &str) -> String {
 }
 
 /// An error of the reader or the player of lessons, in the words of a task.
-pub(super) fn about_task(mut error: SceneError) -> SceneError {
+pub(super) fn about_task(mut error: LessonError) -> LessonError {
     for article in ["a ", "the ", "every "] {
         let old = format!("{article}lesson ");
         let new = format!("{article}task ");
@@ -133,19 +133,19 @@ impl Task {
     ///
     /// # Errors
     /// The first line that a task cannot have, or what is missing.
-    pub fn parse(source: &str) -> Result<Self, SceneError> {
-        if source.len() > MAX_SCENE_BYTES {
-            let reason = format!("a task can be at most {MAX_SCENE_BYTES} bytes long");
-            return Err(SceneError::new(1, reason));
+    pub fn parse(source: &str) -> Result<Self, LessonError> {
+        if source.len() > MAX_LESSON_BYTES {
+            let reason = format!("a task can be at most {MAX_LESSON_BYTES} bytes long");
+            return Err(LessonError::new(1, reason));
         }
-        let read = scene::blocks(&scene::with_plain_blanks(&clean_text(source)));
+        let read = lesson::blocks(&lesson::with_plain_blanks(&clean_text(source)));
         let mut blocks = read.map_err(about_task)?.into_iter();
         let mut task = match blocks.next() {
             Some(Block {
                 line,
                 kind: BlockKind::Settings(settings),
             }) => Self::with_settings(line, &settings)?,
-            _ => return Err(SceneError::new(1, NO_SETTINGS)),
+            _ => return Err(LessonError::new(1, NO_SETTINGS)),
         };
         let mut section = Section::Intro;
         for Block { line, kind } in blocks {
@@ -159,7 +159,7 @@ impl Task {
                 BlockKind::Settings(_) => Err("settings belong at the start of the file".into()),
                 BlockKind::Answers(_) => Err("a task cannot ask questions".into()),
             };
-            added.map_err(|reason| SceneError::new(line, reason))?;
+            added.map_err(|reason| LessonError::new(line, reason))?;
         }
         task.check_parts()?;
         task.check_varied_words()?;
@@ -198,19 +198,19 @@ impl Task {
 
     /// The system that the task plays on.
     #[must_use]
-    pub fn system_kind(&self) -> SystemKind {
+    pub fn system(&self) -> SystemKind {
         self.setup.system
     }
 
     /// The view in which the task opens; `None` if it does not choose one.
     #[must_use]
-    pub fn picture(&self) -> Option<Picture> {
+    pub fn picture(&self) -> Option<ViewKind> {
         self.picture
     }
 
     /// Reads the `name: value` lines at the start of the file.
-    fn with_settings(first: usize, settings: &str) -> Result<Self, SceneError> {
-        let mut named = scene::named_values(first, settings, &NAMES);
+    fn with_settings(first: usize, settings: &str) -> Result<Self, LessonError> {
+        let mut named = lesson::named_values(first, settings, &NAMES);
         // The table and the system bring the defaults for the others.
         named.sort_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
         let mut task = Self {
@@ -222,11 +222,11 @@ impl Task {
             if name == LOGS {
                 task.opening.read_table(line, &value)?;
                 task.set_system(SystemKind::Raft);
-                task.picture = Some(Picture::Logs);
+                task.picture = Some(ViewKind::Logs);
                 continue;
             }
             task.set(name, &value)
-                .map_err(|reason| SceneError::new(line, reason))?;
+                .map_err(|reason| LessonError::new(line, reason))?;
         }
         Ok(task)
     }
@@ -240,7 +240,7 @@ impl Task {
         let is_not = |expected: &str| format!("`{value}' is not {expected}");
         match name {
             "title" => value.clone_into(&mut self.title),
-            "system" => match scene::read_systems(1, value, &systems::all().collect::<Vec<_>>())
+            "system" => match lesson::read_systems(1, value, &systems::all().collect::<Vec<_>>())
                 .as_deref()
             {
                 Ok([system]) => {
@@ -251,7 +251,7 @@ impl Task {
                 Err(error) => return Err(error.reason.clone()),
             },
             "nodes" => {
-                let nodes = scene::number_of_nodes(value);
+                let nodes = lesson::number_of_nodes(value);
                 self.setup.nodes = nodes.ok_or_else(|| is_not(NUMBER_OF_NODES))?;
                 self.opening.check_nodes(self.setup.nodes)?;
             }
@@ -265,7 +265,7 @@ impl Task {
                 let settings = &mut self.opening.settings;
                 glassraft_console::parse_settings_of(&[system], value, options, settings)?;
             }
-            "picture" => self.picture = Some(Picture::read(value, &[self.setup.system])?),
+            "picture" => self.picture = Some(ViewKind::read(value, &[self.setup.system])?),
             "allow" => self.allowed.change(value, true)?,
             "forbid" => self.allowed.change(value, false)?,
             "vary" => self.vary = Some(Vary::parse(value)?),
@@ -342,7 +342,7 @@ impl Task {
     }
 
     fn add_lines(&mut self, section: Section, first: usize, lines: &str) -> Result<(), String> {
-        let commands = || scene::commands(self.setup.system, first, lines);
+        let commands = || lesson::commands(self.setup.system, first, lines);
         if commands().iter().any(|command| command.picture().is_some()) {
             return Err(
                 "a task chooses its view in its settings, as in `picture: logs'".to_owned(),
@@ -375,7 +375,7 @@ impl Task {
     }
 
     /// Refuses a word in `vary` that the task does not use, because it is probably a typing error.
-    fn check_varied_words(&self) -> Result<(), SceneError> {
+    fn check_varied_words(&self) -> Result<(), LessonError> {
         let is_unused = |word: &&String| {
             let eraser = Renaming::new(Vec::new(), vec![((*word).clone(), String::new())]);
             let conditions = self.all_goals().flat_map(|goal| &goal.conditions);
@@ -396,13 +396,13 @@ impl Task {
             "`{word}' cannot vary; `vary' takes nothing, seed, nodes, books, and the keys and values \
              of the preparation and the goals"
         );
-        Err(SceneError::new(1, reason))
+        Err(LessonError::new(1, reason))
     }
 
-    fn check_parts(&self) -> Result<(), SceneError> {
+    fn check_parts(&self) -> Result<(), LessonError> {
         if let Some(goal) = self.all_goals().find(|goal| goal.conditions.is_empty()) {
             let reason = "the goal needs a condition in a ```console block";
-            return Err(SceneError::new(goal.label.line, reason));
+            return Err(LessonError::new(goal.label.line, reason));
         }
         let missing = if self.title.is_empty() {
             "the title is missing: add `title: …' between the two `---' lines at the start"
@@ -413,7 +413,7 @@ impl Task {
         } else {
             return Ok(());
         };
-        Err(SceneError::new(1, missing))
+        Err(LessonError::new(1, missing))
     }
 }
 

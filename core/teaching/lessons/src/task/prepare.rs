@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::scene::{LocatedText, Names, Picture, SceneError, ScenePlayer, Text, Translation};
+use crate::lesson::{LessonError, LessonPlayer, LocatedText, Names, Text, Translation, ViewKind};
 use glassraft_base::{Behaviour, MAX_NODES, NodeId};
 use glassraft_console::Objective;
 use glassraft_run::{Frame, Recording, Run, RunPosition};
@@ -34,7 +34,7 @@ pub struct PreparedTask {
     /// Why the solution works. These texts get their facts when the task is solved.
     pub(super) why: Vec<LocatedText>,
     pub(super) names: Names,
-    picture: Option<Picture>,
+    picture: Option<ViewKind>,
     prompt: NodeId,
 }
 
@@ -47,7 +47,7 @@ impl PreparedTask {
 
     /// The view in which the task opens; `None` if it does not choose one.
     #[must_use]
-    pub fn picture(&self) -> Option<Picture> {
+    pub fn picture(&self) -> Option<ViewKind> {
         self.picture
     }
 
@@ -72,7 +72,7 @@ impl Task {
     ///
     /// # Errors
     /// A line of the preparation fails, a condition is invalid, or a name is not defined.
-    pub fn prepare(&self) -> Result<(Run, PreparedTask), SceneError> {
+    pub fn prepare(&self) -> Result<(Run, PreparedTask), LessonError> {
         self.prepare_under(Behaviour::PRESENT)
     }
 
@@ -80,18 +80,20 @@ impl Task {
     ///
     /// # Errors
     /// Fails like [`Self::prepare`], and also if the run does not begin with the setup, the seed and the preparation of the task.
-    pub fn prepare_for(&self, recording: &Recording) -> Result<PreparedTask, SceneError> {
+    pub fn prepare_for(&self, recording: &Recording) -> Result<PreparedTask, LessonError> {
         let (_, prepared) = self.prepare_under(recording.setup.behaviour)?;
         let own = &prepared.preparation;
         let start = prepared.start;
         let first_deed = recording.actions.get(own.actions.len());
         let is_same = (&recording.setup, recording.seed) == (&own.setup, own.seed)
             && recording.actions.starts_with(&own.actions)
-            && first_deed.is_none_or(|deed| deed.step >= start.step && deed.at >= start.at);
+            && first_deed.is_none_or(|student_action| {
+                student_action.step >= start.step && student_action.at >= start.at
+            });
         if is_same {
             Ok(prepared)
         } else {
-            Err(SceneError::new(
+            Err(LessonError::new(
                 1,
                 "the run does not begin with the task's preparation",
             ))
@@ -101,7 +103,7 @@ impl Task {
     pub(super) fn prepare_under(
         &self,
         behaviour: Behaviour,
-    ) -> Result<(Run, PreparedTask), SceneError> {
+    ) -> Result<(Run, PreparedTask), LessonError> {
         let (run, names) = self.play_preparation(behaviour)?;
         let frame = run.frame();
         let fill = |text: &LocatedText| names.fill_located(text, frame).map_err(about_task);
@@ -130,7 +132,7 @@ impl Task {
         Ok((run, prepared))
     }
 
-    fn play_preparation(&self, behaviour: Behaviour) -> Result<(Run, Names), SceneError> {
+    fn play_preparation(&self, behaviour: Behaviour) -> Result<(Run, Names), LessonError> {
         let setup = Setup {
             behaviour,
             ..self.setup.clone()
@@ -140,14 +142,14 @@ impl Task {
             sign(&mut run, signature)?;
         }
         let names = Names::with(Rc::clone(&self.renaming));
-        let mut player = ScenePlayer::of_lines(run, names, self.preparation.clone());
+        let mut player = LessonPlayer::of_lines(run, names, self.preparation.clone());
         loop {
             let has_ended = player.advance(|| true).map_err(about_task)?;
             // A judge reads the run from its first event, so the trace must not have dropped any.
             if player.run().trace().dropped() > 0 {
                 let most = player.run().trace().limits().max_events;
                 let reason = format!("the preparation can produce at most {most} events");
-                return Err(SceneError::new(1, reason));
+                return Err(LessonError::new(1, reason));
             }
             if has_ended {
                 return Ok(player.into_parts());
@@ -158,24 +160,24 @@ impl Task {
 
 /// Puts a number into the recording of a run without changing its course: a clock gets some rates, and is set right
 /// again before any time has passed.
-fn sign(run: &mut Run, signature: u64) -> Result<(), SceneError> {
+fn sign(run: &mut Run, signature: u64) -> Result<(), LessonError> {
     let node = glassraft_console::prompt_node(run.frame());
     let [a, b, c, d, ..] = signature.to_le_bytes();
     for rate in [[a, b], [c, d], [0, 0]].map(u16::from_le_bytes) {
         let change = ClockChange::Rate(rate.into());
         run.act(Action::Clock { node, change })
-            .map_err(|error| SceneError::new(1, error.to_string()))?;
+            .map_err(|error| LessonError::new(1, error.to_string()))?;
     }
     Ok(())
 }
 
-fn objectives(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Objective>, SceneError> {
+fn objectives(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Objective>, LessonError> {
     // A goal can name a node that has yet to join.
     let all_nodes = Frame::new(MAX_NODES);
     let parsed = goal.conditions.iter().map(|(line, text)| {
         let filled = names.fill(text, frame);
         let objective = filled.and_then(|words| Objective::parse_line(&words, &all_nodes));
-        objective.map_err(|reason| about_task(SceneError::new(*line, reason)))
+        objective.map_err(|reason| about_task(LessonError::new(*line, reason)))
     });
     parsed.collect()
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use rand::RngCore as _;
 use rand_pcg::Pcg32;
 
-use crate::scene::{Names, Renaming, Text};
+use crate::lesson::{Names, Renaming, Text};
 use glassraft_base::{Behaviour, Micros, NodeId};
 use glassraft_run::Run;
 
@@ -142,7 +142,7 @@ fn choose(task: &Task, number: u64) -> Choice {
     let vary = task
         .vary
         .clone()
-        .unwrap_or_else(|| Vary::usual(task.system_kind()));
+        .unwrap_or_else(|| Vary::usual(task.system()));
     let words = vary.replacements(random.next_u32(), random.next_u32());
     // A table of logs names its nodes by their places, and the number of an event depends on the seed.
     let moves_nodes = vary.nodes && task.opening.nodes().is_none() && !task.goals_mention("logs");

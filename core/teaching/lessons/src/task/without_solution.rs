@@ -3,7 +3,7 @@
 use glassraft_base::stdio::clean_text;
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use crate::scene::{Reader, with_plain_blanks};
+use crate::lesson::{Reader, with_plain_blanks};
 
 use super::parse::section_name;
 

@@ -5,11 +5,11 @@
 
 mod answer;
 mod ending;
+mod observation;
 mod outcome;
 mod question;
 mod read;
 mod step;
-mod watch;
 
 pub use ending::End;
 pub use glassraft_experiments::ms;

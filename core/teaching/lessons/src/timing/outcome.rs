@@ -3,9 +3,9 @@
 use glassraft_base::{Micros, NodeId, Wording};
 
 use super::ending::End;
+use super::observation::Observation;
 use super::question::{PRECISION_US, Timing};
 use super::step::{Flight, Reign, Step, Tie};
-use super::watch::Watch;
 
 /// The maximum number of elections that are observed.
 const MAX_ELECTIONS: usize = 200;
@@ -41,27 +41,28 @@ impl Outcome {
     /// # Errors
     /// Real nodes cannot start from the question's table.
     pub fn of(timing: &Timing) -> Result<Self, Wording> {
-        let (mut watch, end) = Watch::run(timing, MAX_ELECTIONS)?;
+        let (mut observation, end) = Observation::run(timing, MAX_ELECTIONS)?;
         if matches!(end, End::NoMajority | End::TooSlow)
-            && watch.reigns.is_empty()
+            && observation.reigns.is_empty()
             && timing.crashes.is_empty()
         {
-            watch.ties.clear();
+            observation.ties.clear();
         }
         let victory = |reign: &Reign| (reign.node, reign.term, reign.from_us / PRECISION_US);
-        for tie in watch.ties.iter_mut().take(MAX_TRIED_TIES) {
-            let Ok((other, _)) = Watch::run(&reversed(timing, tie), MAX_TRIED_ELECTIONS) else {
+        for tie in observation.ties.iter_mut().take(MAX_TRIED_TIES) {
+            let Ok((other, _)) = Observation::run(&reversed(timing, tie), MAX_TRIED_ELECTIONS)
+            else {
                 continue;
             };
             // If leaders keep changing, the other run may merely have been observed for longer.
             let is_known = |reign: &Reign| {
                 matches!(end, End::Stable | End::Shielded)
-                    || watch.reigns.is_empty()
-                    || reign.from_us <= watch.now
+                    || observation.reigns.is_empty()
+                    || reign.from_us <= observation.now
             };
             let is_new = |reign: &Reign| {
                 is_known(reign)
-                    && watch
+                    && observation
                         .reigns
                         .iter()
                         .all(|own| victory(own) != victory(reign))
@@ -73,8 +74,9 @@ impl Outcome {
             });
         }
         let crash_tie = timing.crashes.keys().find_map(|&node| {
-            let (other, _) = Watch::run(&crashed_sooner(timing, node)?, MAX_ELECTIONS).ok()?;
-            let [own, others] = [&watch, &other]
+            let (other, _) =
+                Observation::run(&crashed_sooner(timing, node)?, MAX_ELECTIONS).ok()?;
+            let [own, others] = [&observation, &other]
                 .map(|run| Vec::from_iter(run.reigns.iter().filter(|reign| reign.from_us > 0)));
             let parting = (0..own.len().max(others.len())).find(|at| {
                 own.get(*at).copied().map(victory) != others.get(*at).copied().map(victory)
@@ -83,12 +85,12 @@ impl Outcome {
         });
         Ok(Self {
             crash_tie,
-            reigns: watch.reigns,
+            reigns: observation.reigns,
             end,
-            ties: watch.ties,
-            steps: watch.steps,
-            flights: watch.flights,
-            until_us: watch.now,
+            ties: observation.ties,
+            steps: observation.steps,
+            flights: observation.flights,
+            until_us: observation.now,
         })
     }
 }

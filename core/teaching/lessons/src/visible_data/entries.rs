@@ -4,7 +4,7 @@ use glassraft_explanation::narration::Subject;
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 
-use crate::scene::Named;
+use crate::lesson::Named;
 
 /// The maximum number of log indexes that are kept in sight for a text.
 pub(super) const MAX_NAMED_ENTRIES: usize = 12;

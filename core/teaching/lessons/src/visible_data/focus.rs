@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::stop::{Highlight, Meter, ReadStep, Stop};
 use glassraft_run::Frame;
@@ -51,7 +51,7 @@ impl CaptionFocus {
 
     /// The focus of a stop's own caption, or of the narrator's `sentence` about one of its events.
     #[must_use]
-    pub fn of(stop: &Stop, sentence: Option<&Sentence>) -> Self {
+    pub fn of(stop: &Stop, sentence: Option<&Caption>) -> Self {
         let highlights = || stop.highlights.iter();
         let entry = match sentence {
             Some(told) => narrated(stop, told),
@@ -110,17 +110,17 @@ fn highlighted<'a>(stop: &'a Stop, told: &Highlight) -> Option<&'a LogEntry> {
     }
 }
 
-fn narrated<'a>(stop: &'a Stop, sentence: &Sentence) -> Option<&'a LogEntry> {
-    match sentence {
-        Sentence::TruncatedLog { subject, .. } => {
+fn narrated<'a>(stop: &'a Stop, caption: &Caption) -> Option<&'a LogEntry> {
+    match caption {
+        Caption::TruncatedLog { subject, .. } => {
             let first = first_conflict(&stop.was, &stop.is).unwrap_or(stop.is.last_index() + 1);
             let mut deleted = (first..).map_while(|index| stop.was.entry(index));
             deleted.find(|entry| Subject::of_entry(entry) == *subject)
         }
-        Sentence::Proposed { subject, .. }
-        | Sentence::Persisted { subject, .. }
-        | Sentence::Committed { subject, .. }
-        | Sentence::Applied { subject, .. } => entry_with(stop, subject),
+        Caption::Proposed { subject, .. }
+        | Caption::Persisted { subject, .. }
+        | Caption::Committed { subject, .. }
+        | Caption::Applied { subject, .. } => entry_with(stop, subject),
         _ => None,
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_explanation::narration::{Subject, recent_keys};
 use glassraft_run::{Frame, NodeFrame};
 
-use crate::scene::Named;
+use crate::lesson::Named;
 
 use super::difference::first_conflict;
 use super::entries::add;

@@ -1,7 +1,7 @@
 //! Guesses what to keep in sight from English texts. This serves tasks, and lessons without `focus` lines.
 
-use crate::scene::Named;
-use crate::scene::{SpanStyle, Text, Translation};
+use crate::lesson::Named;
+use crate::lesson::{SpanStyle, Text, Translation};
 
 use super::entries::{MAX_NAMED_ENTRIES, add};
 

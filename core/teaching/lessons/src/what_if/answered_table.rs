@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_logs::{Answers, Cell, Effort, Example, Fate, Possibility, Table, Verdict};
 
 use super::report::Report;
-use crate::scene::replayed_answers;
+use crate::lesson::replayed_answers;
 
 /// One of the three questions about a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,4 +11,4 @@ pub use answered_table::{Answered, Asked, TableTopic};
 pub use report::{
     Chance, Commit, Prospect, Ranking, Reach, RepairKind, Repaired, Report, Survivors,
 };
-pub use storyboard::{Caption, Pace};
+pub use storyboard::{Pace, StepText};

@@ -9,7 +9,7 @@ use glassraft_logs::{
     Verdict, Violation,
 };
 
-use crate::scene::Repair;
+use crate::lesson::Repair;
 
 /// All that is said about a table. A part that does not apply to it is empty.
 #[derive(Debug, PartialEq, Eq)]

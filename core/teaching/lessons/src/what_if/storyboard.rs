@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_logs::{Example, Passage, Round, Row, Sentence};
 
 use super::answered_table::{Answered, Asked, TableTopic};
-use crate::scene::Beat;
+use crate::lesson::Beat;
 
 /// How much room a storyboard has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub enum Pace {
 
 /// What a step of a lesson says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Caption {
+pub struct StepText {
     /// The terms that the step's heading names.
     pub terms: Vec<u64>,
     pub sentences: Vec<Sentence>,
@@ -49,13 +49,13 @@ impl Answered {
 
     /// What is said while real nodes play a beat of the example for a question.
     #[must_use]
-    pub fn caption(&self, asked: Asked, example: &Example, beat: &Beat) -> Caption {
+    pub fn caption(&self, asked: Asked, example: &Example, beat: &Beat) -> StepText {
         let passages = &example.passages()[beat.passages()];
         let told = passages
             .iter()
             .flat_map(|passage| passage.sentences.clone());
         if !example.is_told_by_rounds() {
-            return Caption {
+            return StepText {
                 terms: Vec::from_iter(passages.last().map(|last| last.term)),
                 sentences: told.collect(),
             };
@@ -70,7 +70,7 @@ impl Answered {
         } else {
             None
         };
-        Caption {
+        StepText {
             terms: Vec::from_iter(example.rounds()[beat.rounds()].iter().map(Round::term)),
             sentences: Vec::from_iter(restarts(restarted).into_iter().chain(told).chain(end)),
         }

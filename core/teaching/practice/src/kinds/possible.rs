@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::{NodeId, wording};
 use glassraft_console::notation;
-use glassraft_lessons::scene::{Beat, Story};
+use glassraft_lessons::lesson::{Beat, ExampleScript};
 use glassraft_logs::{Answers, Example, Possibility, Property, Table, Violation};
 
 use super::subject::{Case, Subject};
@@ -151,7 +151,7 @@ impl Subject for Possible {
     }
 
     fn demonstration(&self, _: &Answer) -> Demonstration {
-        let story = Story::of(&self.example);
+        let story = ExampleScript::of(&self.example);
         let rounds = self.example.rounds();
         let told = rounds.iter().enumerate().map(|(position, round)| {
             let beats = story.beats().iter();

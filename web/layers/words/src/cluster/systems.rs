@@ -1,7 +1,7 @@
 //! What differs between the systems, and sentences about the others than etcd. Both voices use them.
 
 use glassraft_base::{NodeId, Role, TimerKind};
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 pub use glassraft_lessons::questions::{first_key, write_line};
 use glassraft_world::{
     Action, CallKind, ClientMove, DiskChange, EventKind, MoveReason, NodeEvent, Outcome,
@@ -105,52 +105,52 @@ pub fn examples(system: SystemKind) -> &'static str {
 
 /// What differs from etcd in the sentences about nodes. Redis elects by its sentinels, and the others count
 /// in other numbers.
-pub(crate) fn sentence(system: SystemKind, sentence: &Sentence) -> Option<Phrase> {
-    Some(match sentence {
-        Sentence::ClusterStarted { nodes } => match (system, nodes) {
+pub(crate) fn sentence(system: SystemKind, caption: &Caption) -> Option<Phrase> {
+    Some(match caption {
+        Caption::ClusterStarted { nodes } => match (system, nodes) {
             (SystemKind::Maelstrom, _) => systems::program_started(*nodes),
             (_, 1) => systems::one_started().into(),
             _ => phrase!(systems::Started, nodes = *nodes, system),
         },
-        Sentence::Quiet(situation) => servers::quiet(system, situation),
-        Sentence::StartedElection { node, term, .. } => {
+        Caption::Quiet(situation) => servers::quiet(system, situation),
+        Caption::StartedElection { node, term, .. } => {
             phrase!(systems::StartedElection, node = *node, term = *term, system)
         }
-        Sentence::Voted {
+        Caption::Voted {
             node, candidate, ..
         } => phrase!(systems::Voted, node = *node, candidate = *candidate, system),
-        Sentence::Elected { node, term } => match (system, term) {
+        Caption::Elected { node, term } => match (system, term) {
             (SystemKind::Redis, 0) => systems::first_primary(*node),
             (SystemKind::Redis, _) => phrase!(systems::Promoted, node = *node, term = *term),
             _ => phrase!(systems::Elected, node = *node, term = *term, system),
         },
-        Sentence::SteppedDown { node, .. } if system != SystemKind::Consul => {
+        Caption::SteppedDown { node, .. } if system != SystemKind::Consul => {
             phrase!(systems::SteppedDown, node = *node, system)
         }
-        Sentence::MembershipChanged {
+        Caption::MembershipChanged {
             node,
             configuration,
         } if system == SystemKind::Consul => {
             let nodes = list(configuration.voters.iter().copied());
             phrase!(consul::Voters, node = *node, nodes)
         }
-        Sentence::Crashed {
+        Caption::Crashed {
             node, led: true, ..
         } => phrase!(systems::LeaderCrashed, node = *node, system),
-        Sentence::Crashed { node, .. } => systems::crashed(*node),
-        Sentence::Restarted { node, .. } => systems::restarted(*node),
-        Sentence::TruncatedLog { node, subject } => phrase!(
+        Caption::Crashed { node, .. } => systems::crashed(*node),
+        Caption::Restarted { node, .. } => systems::restarted(*node),
+        Caption::TruncatedLog { node, subject } => phrase!(
             systems::Truncated,
             node = *node,
             entry = named(subject),
             system
         ),
         // The names of etcd's messages, such as AppendEntries, would be wrong here.
-        Sentence::MessageLost { .. } => return super::programs::program::sentence(sentence),
-        Sentence::Routine(EventKind::Node { node, event }) => {
+        Caption::MessageLost { .. } => return super::programs::program::sentence(caption),
+        Caption::Routine(EventKind::Node { node, event }) => {
             return routine(system, *node, event);
         }
-        _ if system == SystemKind::Redis => return redis(sentence),
+        _ if system == SystemKind::Redis => return redis(caption),
         _ => return None,
     })
 }
@@ -192,15 +192,15 @@ fn routine(system: SystemKind, node: NodeId, event: &NodeEvent) -> Option<Phrase
 }
 
 /// What only Redis does: it executes commands before it copies them.
-fn redis(sentence: &Sentence) -> Option<Phrase> {
-    Some(match sentence {
-        Sentence::Proposed { node, subject, .. } => {
+fn redis(caption: &Caption) -> Option<Phrase> {
+    Some(match caption {
+        Caption::Proposed { node, subject, .. } => {
             phrase!(systems::Executes, node = *node, command = typed(subject))
         }
-        Sentence::Committed { node, subject, .. } => {
+        Caption::Committed { node, subject, .. } => {
             phrase!(systems::Executed, node = *node, command = typed(subject))
         }
-        Sentence::Persisted {
+        Caption::Persisted {
             node,
             subject,
             copies,
@@ -212,7 +212,7 @@ fn redis(sentence: &Sentence) -> Option<Phrase> {
             copies = copies.count,
             of = copies.of
         ),
-        Sentence::Acted { action } => match **action {
+        Caption::Acted { action } => match **action {
             Action::Disk {
                 node,
                 change: DiskChange::Full(true),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::Wording;
 use glassraft_lessons::harm::Script;
-use glassraft_lessons::scene::writer::LessonWriter;
+use glassraft_lessons::lesson::writer::LessonWriter;
 use glassraft_lessons::search::{Answer, Finding, Moment, Spelling};
 use glassraft_raft::RuleChanges;
 

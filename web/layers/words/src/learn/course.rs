@@ -2,7 +2,7 @@
 
 use glassraft_assignments::homework::Verdict;
 use glassraft_assignments::{Part, Points, Status};
-use glassraft_lessons::scene::{Scene, SceneSource};
+use glassraft_lessons::lesson::{Lesson, LessonSource};
 use glassraft_lessons::task::PreparedTask;
 
 use crate::model::{Item, QuizKind, Topic};
@@ -37,8 +37,8 @@ pub fn terms(topic: Topic) -> Option<&'static str> {
 }
 
 /// The title of a lesson; empty if it is invalid.
-pub fn lesson_title(source: &SceneSource) -> String {
-    let own = || Some(Scene::parse(source.text()).ok()?.title().to_owned());
+pub fn lesson_title(source: &LessonSource) -> String {
+    let own = || Some(Lesson::parse(source.text()).ok()?.title().to_owned());
     let built_in = Item::of_lesson(source).map(crate::learn::lessons::title);
     built_in.or_else(own).unwrap_or_default()
 }

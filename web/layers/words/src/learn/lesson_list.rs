@@ -31,14 +31,14 @@ fn lesson_list() -> String {
             let Item::Lesson(lesson) = item else {
                 continue;
             };
-            let scene = parsed(lesson);
-            let sections: Vec<String> = scene
+            let read = parsed(lesson);
+            let sections: Vec<String> = read
                 .paper_sections()
                 .iter()
                 .map(|it| format!("§{it}"))
                 .collect();
-            let title = scene.title();
-            let minutes = scene.minutes();
+            let title = read.title();
+            let minutes = read.minutes();
             let file = item.path_in_docs();
             writeln!(
                 page,

@@ -1,6 +1,6 @@
 //! The texts of the lessons and tasks that come with the app.
 
-use glassraft_lessons::scene::Translation;
+use glassraft_lessons::lesson::Translation;
 
 use crate::model::Item;
 use crate::texts::lessons::{translated, translation_at};

@@ -75,9 +75,9 @@ fn failure(error: &CommandError) -> Phrase {
         CommandError::OnlyWatches => return texts::notice::may_only_watch().into(),
         CommandError::Arrangement(found) => return what_happens_if::obstacle(found),
         CommandError::NoPrograms => return texts::notice::programs_cannot_go_back().into(),
-        CommandError::Scene(error) => {
+        CommandError::Lesson(error) => {
             return phrase!(
-                texts::notice::BadScene,
+                texts::notice::BadLesson,
                 line = error.line,
                 reason = &error.reason
             );

@@ -1,7 +1,7 @@
 //! The texts of videos and handouts.
 
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::scene::{Pause, PlayedScene, SpanStyle, Text};
+use glassraft_lessons::lesson::{Pause, PlayedLesson, SpanStyle, Text};
 use glassraft_world::SystemKind;
 
 use crate::model::{StepName, VideoFormat, VideoSubject};
@@ -54,7 +54,7 @@ pub fn step(system: SystemKind, name: StepName) -> Phrase {
         StepName::Time(at) => video::time(seconds(at, 1)),
         StepName::Lesson(step) => video::step(step + 1),
         StepName::Question => video::question().into(),
-        StepName::Remember => texts::scenes::remember().into(),
+        StepName::Remember => texts::lesson_texts::remember().into(),
     }
 }
 
@@ -96,13 +96,13 @@ fn headed(heading: String, paragraphs: &[Text]) -> Phrase {
 }
 
 /// The first text in the video of a lesson.
-pub fn opening(scene: &PlayedScene) -> Phrase {
-    headed(scene.title.to_string(), &scene.intro)
+pub fn opening(lesson: &PlayedLesson) -> Phrase {
+    headed(lesson.title.to_string(), &lesson.intro)
 }
 
 /// The texts at a pause, one after the other.
-pub fn pause(scene: &PlayedScene, pause: Pause) -> Vec<Phrase> {
-    let step = &scene.steps[pause.step];
+pub fn pause(lesson: &PlayedLesson, pause: Pause) -> Vec<Phrase> {
+    let step = &lesson.steps[pause.step];
     let told = headed(step.heading.to_string(), &step.part.text);
     match &step.question {
         None => vec![told],
@@ -121,7 +121,7 @@ pub fn pause(scene: &PlayedScene, pause: Pause) -> Vec<Phrase> {
 }
 
 /// The last text in the video of a lesson.
-pub fn closing(scene: &PlayedScene) -> Option<Phrase> {
-    let remember = std::slice::from_ref(scene.remember.as_ref()?);
-    Some(headed(texts::scenes::remember().to_owned(), remember))
+pub fn closing(lesson: &PlayedLesson) -> Option<Phrase> {
+    let remember = std::slice::from_ref(lesson.remember.as_ref()?);
+    Some(headed(texts::lesson_texts::remember().to_owned(), remember))
 }

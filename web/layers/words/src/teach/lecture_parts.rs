@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
 use glassraft_lessons::lecture::{Content, Part, Vote};
-use glassraft_lessons::scene::writer::LessonWriter;
-use glassraft_lessons::scene::{SceneError, SceneSource};
+use glassraft_lessons::lesson::writer::LessonWriter;
+use glassraft_lessons::lesson::{LessonError, LessonSource};
 use glassraft_logs::Verdict;
 use glassraft_share::Start;
 
@@ -53,14 +53,14 @@ pub fn punctuality(punctuality: Punctuality) -> String {
 
 /// The lesson that plays a part, and what the app has to know to draw it.
 pub struct Staging {
-    pub lesson: SceneSource,
+    pub lesson: LessonSource,
     pub table: Option<Rc<TableDraft>>,
     pub screen: Screen,
 }
 
 impl Staging {
     /// The staging of a part; `None` for a slide.
-    pub fn of(part: &Part) -> Result<Option<Self>, SceneError> {
+    pub fn of(part: &Part) -> Result<Option<Self>, LessonError> {
         Ok(Some(match &part.content {
             Content::Lesson(source) => Self {
                 lesson: source.clone(),
@@ -79,7 +79,7 @@ impl Staging {
                 if draft.voted.is_empty() {
                     let line = part.line;
                     let reason = texts::plan::undecided().to_owned();
-                    return Err(SceneError { line, reason });
+                    return Err(LessonError { line, reason });
                 }
                 let text = log_table::vote_lesson(&draft.answered, &draft.voted);
                 Self::generated(text, Some(draft))
@@ -90,7 +90,7 @@ impl Staging {
 
     fn generated(text: String, voted: Option<TableDraft>) -> Self {
         Self {
-            lesson: SceneSource::Text(text),
+            lesson: LessonSource::Text(text),
             screen: voted.as_ref().map_or(Screen::Lesson, |_| Screen::TableVote),
             table: voted.map(Rc::new),
         }

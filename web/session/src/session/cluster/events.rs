@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::Request;
-use glassraft_explanation::narration::{Sentence, describe};
+use glassraft_explanation::narration::{Caption, describe};
 use glassraft_explanation::sequence::Chart;
 use glassraft_explanation::story::Story;
 use glassraft_run::{Asked, EventClass, EventFilter, asked_by_command, event_fields, text};
@@ -81,7 +81,7 @@ impl Events<'_> {
         let loaded_at = self.0.run().frame().loaded_at();
         let sentence = match event.kind {
             EventKind::Node { .. } if loaded_at.is_some() && event.cause() == loaded_at => {
-                Sentence::Routine(event.kind.clone())
+                Caption::Routine(event.kind.clone())
             }
             _ => describe(event),
         };
@@ -145,7 +145,7 @@ impl Events<'_> {
         });
         // A commit rests on a majority, so its sentence gets all acknowledgements, and not only the one in the chain.
         for row in &mut chain {
-            if let Sentence::Committed { by, .. } = &mut row.sentence {
+            if let Caption::Committed { by, .. } = &mut row.sentence {
                 *by = self.0.run().trace().acknowledgements(row.id);
             }
         }

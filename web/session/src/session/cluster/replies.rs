@@ -47,7 +47,7 @@ impl ClientReply {
             EventKind::Program {
                 event: ProgramEvent::Printed(output),
                 ..
-            } if trace.system_kind() != SystemKind::Maelstrom && frame.workload.clients == 0 => (
+            } if trace.system() != SystemKind::Maelstrom && frame.workload.clients == 0 => (
                 output.outcome? == Outcome::Done,
                 output.outcome? == Outcome::Unknown,
             ),

@@ -1,8 +1,8 @@
 //! Undo and redo, also of whole questions.
 
 use glassraft_base::NodeId;
+use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf};
-use glassraft_lessons::scene::{SceneSource, built_in_scenes};
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use glassraft_run::{MAX_BRANCHES, Run, SavedBranches};
 use glassraft_share::Position;
@@ -193,14 +193,14 @@ fn after_a_reload_a_new_node_is_undone_together_with_its_membership() {
 
 #[test]
 fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
-    let scene = built_in_scenes()
+    let lesson = built_in_lessons()
         .find(|it| it.name == "the-leader-dies")
         .expect("it exists");
     let task = built_in_tasks()
         .find(|it| it.name == "a-new-leader")
         .expect("it exists");
     for opened in [
-        Coursework::open_lesson(SceneSource::BuiltIn(scene), LessonOpening::Pause(1, None)),
+        Coursework::open_lesson(LessonSource::BuiltIn(lesson), LessonOpening::Pause(1, None)),
         Coursework::open_task(TaskSource::BuiltIn(task).into()),
     ] {
         let mut session = Session::from(opened.expect("it is valid"));
@@ -216,7 +216,7 @@ fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
             session
                 .coursework
                 .task()
-                .is_none_or(|it| it.judge.deeds().is_empty())
+                .is_none_or(|it| it.judge.student_actions().is_empty())
         );
         assert!(session.lesson_view().is_none_or(|it| !it.left));
     }

@@ -50,7 +50,7 @@ impl View {
     /// Whether a built-in lesson has restored the rules to show them at work. Marks of the earlier harm would then contradict
     /// its text, whereas any other run keeps them because more harm may follow.
     pub fn shows_safeguard(&self) -> bool {
-        let scene = self.throttled.lesson.as_ref();
-        scene.is_some_and(|open| open.lesson.is_some() && !open.left) && self.has_restored_rules()
+        let lesson = self.throttled.lesson.as_ref();
+        lesson.is_some_and(|open| open.lesson.is_some() && !open.left) && self.has_restored_rules()
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{Frame, Run};
 use glassraft_world::SystemKind;
 
@@ -33,7 +33,7 @@ pub(crate) enum ExamEffect {
     /// Let the class vote, if the app is served for one.
     OpenClass,
     /// Show the newest moment of this run in this view, as an example that leads back to the tool.
-    StartPaused(Box<Run>, Picture),
+    StartPaused(Box<Run>, ViewKind),
     /// Let the nodes make the mistake from now on, or no longer.
     Switch(Mistake, bool),
     Ask(Prompt),

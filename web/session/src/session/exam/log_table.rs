@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, Wording};
 use glassraft_console::current_table;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_lessons::timing::{Outcome, StepKind, Timing};
 use glassraft_raft::Settings;
 use glassraft_run::Run;
@@ -80,19 +80,19 @@ impl TableEditor {
                 effects.push(ExamEffect::OpenClass);
             }
             TableCommand::Start => {
-                effects.push(start_paused(run_of(self.draft_mut(), &[]), Picture::Logs)?);
+                effects.push(start_paused(run_of(self.draft_mut(), &[]), ViewKind::Logs)?);
             }
             TableCommand::Hand(node) => {
                 let manual = [Setting::Timers(false), Setting::Sending(false)];
                 let run = run_of(self.draft_mut(), &manual);
-                effects.push(start_paused(run, Picture::Logs)?);
+                effects.push(start_paused(run, ViewKind::Logs)?);
                 effects.push(ExamEffect::Ask(Prompt::Hand(node)));
             }
             TableCommand::Time(text) => effects.push(ExamEffect::Show(Screen::Timing(text.into()))),
             TableCommand::StartTimed(timing) => {
                 effects.push(start_paused(
                     run_after_first_election(&timing),
-                    Picture::Sequence,
+                    ViewKind::Sequence,
                 )?);
             }
         }
@@ -172,7 +172,7 @@ impl TableEditor {
 
 fn start_paused(
     started: Result<Run, Wording>,
-    picture: Picture,
+    picture: ViewKind,
 ) -> Result<ExamEffect, CommandError> {
     let run = started.map_err(|reason| CommandError::Line(told(&reason)))?;
     Ok(ExamEffect::StartPaused(Box::new(run), picture))

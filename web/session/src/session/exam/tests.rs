@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_practice::{Kind, LessonForm};
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
@@ -68,7 +68,7 @@ fn the_form_for_a_message_opens_after_its_run_has_started() {
     let effects = edit(&mut ExamState::default(), hand);
     assert!(matches!(
         effects[..],
-        [StartPaused(_, Picture::Logs), Ask(Prompt::Hand(_))]
+        [StartPaused(_, ViewKind::Logs), Ask(Prompt::Hand(_))]
     ));
 }
 
@@ -92,7 +92,7 @@ fn the_run_of_a_timing_opens_at_the_end_of_its_first_election() {
             &mut ExamState::default(),
             TableCommand::StartTimed(line.parse().unwrap()),
         );
-        let [StartPaused(run, Picture::Sequence)] = &effects[..] else {
+        let [StartPaused(run, ViewKind::Sequence)] = &effects[..] else {
             panic!("the run of {line} opens");
         };
         assert_eq!(run.now(), at_us);

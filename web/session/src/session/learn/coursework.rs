@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_base::NodeId;
-use glassraft_lessons::scene::{Pause, Picture, SceneSource};
-use glassraft_lessons::task::{Judge, PreparedTask, TaskSource, deeds_of};
+use glassraft_lessons::lesson::{LessonSource, Pause, ViewKind};
+use glassraft_lessons::task::{Judge, PreparedTask, TaskSource, student_actions_of};
 use glassraft_run::{Branches, RunPosition};
 use glassraft_share::Position;
 
@@ -65,19 +65,22 @@ impl Coursework {
     }
 
     /// The view that the lesson wants at its current pause, or that the task wants.
-    pub(crate) fn picture(&self) -> Option<Picture> {
+    pub(crate) fn picture(&self) -> Option<ViewKind> {
         let of_lesson = self
             .lesson
             .as_ref()
-            .map(|scene| scene.pictures[scene.current]);
+            .map(|lesson| lesson.pictures[lesson.current]);
         let wanted = of_lesson.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
         Some(wanted.unwrap_or_default())
     }
 
     /// The node through whose eyes the lesson looks, and its current pause.
     pub(crate) fn observer(&self) -> Option<(NodeId, usize)> {
-        let scene = self.lesson.as_ref()?;
-        Some((scene.focus.as_ref()?[scene.current].seen_by?, scene.current))
+        let lesson = self.lesson.as_ref()?;
+        Some((
+            lesson.focus.as_ref()?[lesson.current].seen_by?,
+            lesson.current,
+        ))
     }
 
     /// Tells the player what the lesson or the task means for it. Every change to either ends with this.
@@ -85,16 +88,17 @@ impl Coursework {
         let judge = self.task().map(|task| &task.judge);
         let last_deed = judge
             .filter(|it| it.solved().is_none())
-            .and_then(|it| it.deeds().last());
+            .and_then(|it| it.student_actions().last());
         let start = self.task().map(|task| task.prepared.start);
         player.guidance = Guidance {
-            lesson: self.lesson().map(|scene| LessonGuidance {
-                branch: scene.branch,
-                pause: scene.current,
-                script: scene.script(),
+            lesson: self.lesson().map(|lesson| LessonGuidance {
+                branch: lesson.branch,
+                pause: lesson.current,
+                script: lesson.script(),
             }),
             task_start: start.map(|RunPosition { events, at, .. }| Position { events, at }),
-            waits_until: last_deed.map_or(0, |deed| deed.moment.at + WAITED_FOR_US),
+            waits_until: last_deed
+                .map_or(0, |student_action| student_action.moment.at + WAITED_FOR_US),
         };
     }
 
@@ -117,7 +121,7 @@ impl Coursework {
                 .flat_map(|solved| goals_at(solved.moment))
                 .collect(),
             solved,
-            deeds: task.judge.deeds().to_vec(),
+            student_actions: task.judge.student_actions().to_vec(),
             is_too_long: task.judge.has_given_up(),
             attempts: Rc::clone(&task.attempts),
         }))
@@ -126,9 +130,9 @@ impl Coursework {
     /// The fragment of a URL that opens the lesson at its present pause, or the task. `None` if neither is open, or it has no link.
     pub(crate) fn fragment(&self) -> Option<String> {
         match &self.lesson {
-            Some(scene) => Some(SceneSource::with_pause(
-                scene.fragment.as_ref()?,
-                scene.current,
+            Some(lesson) => Some(LessonSource::with_pause(
+                lesson.fragment.as_ref()?,
+                lesson.current,
             )),
             None => self.task()?.fragment.clone(),
         }
@@ -146,19 +150,19 @@ impl Coursework {
     /// The answers that the student has chosen in the lesson.
     pub(crate) fn answers(&self) -> Answers {
         self.lesson()
-            .map_or_else(Answers::default, |scene| Answers {
-                guesses: (*scene.guesses).clone(),
-                counted: scene.counted.clone(),
+            .map_or_else(Answers::default, |lesson| Answers {
+                guesses: (*lesson.guesses).clone(),
+                counted: lesson.counted.clone(),
             })
     }
 
     /// Takes up the answers that the student had chosen before a reload.
     pub(crate) fn resume_answers(&mut self, answers: Answers) {
-        if let Some(scene) = &mut self.lesson {
-            scene.guesses = Rc::new(answers.guesses);
-            scene.counted = answers.counted;
-            if scene.arrived {
-                self.advances.extend(scene.arrive());
+        if let Some(lesson) = &mut self.lesson {
+            lesson.guesses = Rc::new(answers.guesses);
+            lesson.counted = answers.counted;
+            if lesson.arrived {
+                self.advances.extend(lesson.arrive());
             }
         }
     }
@@ -184,8 +188,8 @@ impl Coursework {
 
     /// What the student has done since the last call.
     pub(crate) fn take_advances(&mut self) -> Vec<Advance> {
-        if let Some(scene) = &self.lesson {
-            self.looked_up.take_if(|pause| *pause != scene.current);
+        if let Some(lesson) = &self.lesson {
+            self.looked_up.take_if(|pause| *pause != lesson.current);
             if self.looked_up.is_some() {
                 self.advances.clear();
             }
@@ -198,9 +202,9 @@ impl Coursework {
         if std::mem::replace(&mut self.language, texts::language()) == texts::language() {
             return;
         }
-        if let Some(scene) = &mut self.lesson {
-            let translation = words::lessons::translation(Item::of_lesson(&scene.source));
-            Rc::make_mut(&mut scene.played).translate(&translation);
+        if let Some(lesson) = &mut self.lesson {
+            let translation = words::lessons::translation(Item::of_lesson(&lesson.source));
+            Rc::make_mut(&mut lesson.played).translate(&translation);
         }
         if let Some(task) = &mut self.task {
             task.translation = words::lessons::translation(Item::of_task(&task.source));
@@ -215,56 +219,56 @@ impl Coursework {
 
     /// Makes a pause the present one. The run has yet to come to it.
     pub(super) fn aim_at(&mut self, pause: usize, player: &mut Player) {
-        if let Some(scene) = &mut self.lesson {
-            scene.current = pause;
-            scene.arrived = false;
+        if let Some(lesson) = &mut self.lesson {
+            lesson.current = pause;
+            lesson.arrived = false;
         }
         self.guide(player);
     }
 
     /// Makes playing stop at the lesson's first pause after the shown moment, unless the present one is still ahead.
     pub(crate) fn aim_at_next_pause(&mut self, player: &mut Player) {
-        let Some(scene) = self.scripted(player) else {
+        let Some(lesson) = self.scripted(player) else {
             return;
         };
         let shown = player.playback.frame().events;
-        let was_passed = scene.arrived || scene.pause().position.events < shown;
-        let is_next = |pause: &Pause| pause.run == scene.run && pause.position.events > shown;
-        if was_passed && let Some(next) = scene.pauses.iter().position(is_next) {
+        let was_passed = lesson.arrived || lesson.pause().position.events < shown;
+        let is_next = |pause: &Pause| pause.run == lesson.run && pause.position.events > shown;
+        if was_passed && let Some(next) = lesson.pauses.iter().position(is_next) {
             self.aim_at(next, player);
         }
     }
 
     /// Records that the present pause is shown, and what this means for the student's progress.
     pub(crate) fn arrive(&mut self, player: &mut Player) {
-        if let Some(scene) = &mut self.lesson {
-            self.advances.extend(scene.arrive());
+        if let Some(lesson) = &mut self.lesson {
+            self.advances.extend(lesson.arrive());
         }
         self.guide(player);
     }
 
     /// Chooses an answer to the question of the present step.
     pub(crate) fn guess(&mut self, answer: usize) {
-        if let Some(scene) = &mut self.lesson {
-            let step = scene.pause().step;
-            Rc::make_mut(&mut scene.guesses).insert(step, answer);
+        if let Some(lesson) = &mut self.lesson {
+            let step = lesson.pause().step;
+            Rc::make_mut(&mut lesson.guesses).insert(step, answer);
         }
     }
 
     /// Exchanges the shown run for that of the present pause, and keeps it for later. Returns whether it was another.
     pub(super) fn exchange_run(&mut self, player: &mut Player) -> bool {
-        let Some(scene) = &mut self.lesson else {
+        let Some(lesson) = &mut self.lesson else {
             return false;
         };
-        let run = scene.pause().run;
-        let Some(next) = scene.other_runs.remove(&run) else {
+        let run = lesson.pause().run;
+        let Some(next) = lesson.other_runs.remove(&run) else {
             return false;
         };
-        scene
+        lesson
             .other_runs
-            .insert(scene.run, player.replace_branches(next));
-        scene.run = run;
-        scene.pace = Rc::new(Pace::of(player.run().trace(), player.setup()));
+            .insert(lesson.run, player.replace_branches(next));
+        lesson.run = run;
+        lesson.pace = Rc::new(Pace::of(player.run().trace(), player.setup()));
         self.guide(player);
         true
     }
@@ -290,7 +294,8 @@ impl Coursework {
             judge.credit().held,
         );
         let is_new = task.offered.replace(state) != Some(state);
-        (is_new && !judge.deeds().is_empty() && !judge.has_given_up()).then_some((variant, judge))
+        (is_new && !judge.student_actions().is_empty() && !judge.has_given_up())
+            .then_some((variant, judge))
     }
 
     /// Judges what has happened in the active branch since the last call, and returns the solution if it is new. A
@@ -344,10 +349,10 @@ fn attempts(branches: &Branches, task: &PreparedTask) -> Rc<[EarlierAttempt]> {
         .filter(|branch| branch.id != branches.active());
     let mut attempts: Vec<EarlierAttempt> = others
         .filter_map(|branch| {
-            let deeds = deeds_of(&branches.recording(branch.id)?, task);
-            (!deeds.is_empty()).then_some(EarlierAttempt {
+            let student_actions = student_actions_of(&branches.recording(branch.id)?, task);
+            (!student_actions.is_empty()).then_some(EarlierAttempt {
                 branch: branch.id,
-                deeds,
+                student_actions,
             })
         })
         .collect();

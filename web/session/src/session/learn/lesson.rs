@@ -40,7 +40,7 @@ impl Coursework {
     pub(super) fn show_run_start(&mut self, player: &mut Player) -> Result<(), CommandError> {
         let start = self
             .lesson()
-            .map(|scene| scene.played.start_of(scene.run))
+            .map(|lesson| lesson.played.start_of(lesson.run))
             .map(|RunPosition { events, at, .. }| Position { events, at });
         player.show_opened(start.filter(|start| start.events > 0))
     }
@@ -49,14 +49,14 @@ impl Coursework {
     /// left the script, shows that first. Returns whether the run plays.
     pub(crate) fn next_pause(&mut self, player: &mut Player) -> Result<bool, CommandError> {
         let has_left = self.has_left_script(player);
-        let Some(scene) = self.lesson() else {
+        let Some(lesson) = self.lesson() else {
             return Ok(false);
         };
-        if !scene.arrived || has_left || scene.current + 1 == scene.pauses.len() {
+        if !lesson.arrived || has_left || lesson.current + 1 == lesson.pauses.len() {
             self.show_pause(player)?;
             return Ok(false);
         }
-        self.aim_at(scene.current + 1, player);
+        self.aim_at(lesson.current + 1, player);
         if self.exchange_run(player) {
             self.show_run_start(player)?;
         }
@@ -66,14 +66,14 @@ impl Coursework {
     /// Shows the pause before. If the user has left the script, returns to the present one.
     pub(crate) fn previous_pause(&mut self, player: &mut Player) -> Result<(), CommandError> {
         let has_left = self.has_left_script(player);
-        let Some(scene) = self.lesson() else {
+        let Some(lesson) = self.lesson() else {
             return Ok(());
         };
-        if scene.current == 0 && !scene.arrived {
+        if lesson.current == 0 && !lesson.arrived {
             return self.show_run_start(player);
         }
         if !has_left {
-            self.aim_at(scene.current.saturating_sub(1), player);
+            self.aim_at(lesson.current.saturating_sub(1), player);
         }
         self.show_pause(player)
     }
@@ -82,11 +82,11 @@ impl Coursework {
     pub(crate) fn show_pause(&mut self, player: &mut Player) -> Result<(), CommandError> {
         self.exchange_run(player);
         self.arrive(player);
-        let Some(scene) = self.lesson() else {
+        let Some(lesson) = self.lesson() else {
             return Ok(());
         };
-        let RunPosition { events, at, .. } = scene.pause().position;
-        let branch = scene.branch;
+        let RunPosition { events, at, .. } = lesson.pause().position;
+        let branch = lesson.branch;
         if branch != player.branch() {
             return player.show_branch_at(branch, events);
         }
@@ -101,40 +101,40 @@ impl Coursework {
 
     /// The lesson, if its own run is shown.
     pub(crate) fn scripted(&self, player: &Player) -> Option<&LessonProgress> {
-        let scene = self.lesson()?;
-        (scene.branch == player.branch()).then_some(scene)
+        let lesson = self.lesson()?;
+        (lesson.branch == player.branch()).then_some(lesson)
     }
 
     /// Whether the user has acted, or moved away from the pause at which the lesson waits.
     fn has_left_script(&self, player: &Player) -> bool {
-        let Some(scene) = self.lesson() else {
+        let Some(lesson) = self.lesson() else {
             return false;
         };
-        let is_elsewhere = player.playback.frame().events != scene.pause().position.events;
-        scene.branch != player.branch() || (scene.arrived && is_elsewhere)
+        let is_elsewhere = player.playback.frame().events != lesson.pause().position.events;
+        lesson.branch != player.branch() || (lesson.arrived && is_elsewhere)
     }
 
     /// Whether the lesson waits at a pause that is not its last.
     pub(crate) fn waits(&self, player: &Player) -> bool {
         self.scripted(player)
-            .is_some_and(|scene| scene.arrived && scene.current + 1 < scene.pauses.len())
+            .is_some_and(|lesson| lesson.arrived && lesson.current + 1 < lesson.pauses.len())
             && !self.has_left_script(player)
     }
 
     /// Whether the lesson waits at its last pause.
     pub(crate) fn has_ended(&self, player: &Player) -> bool {
         self.scripted(player)
-            .is_some_and(|scene| scene.arrived && scene.current + 1 == scene.pauses.len())
+            .is_some_and(|lesson| lesson.arrived && lesson.current + 1 == lesson.pauses.len())
             && !self.has_left_script(player)
     }
 
     /// Shows the newest moment, or the latest pause of a lesson.
     pub(crate) fn show_latest(&mut self, player: &mut Player) -> Result<(), CommandError> {
-        let Some(scene) = self.scripted(player) else {
+        let Some(lesson) = self.scripted(player) else {
             player.show_newest();
             return Ok(());
         };
-        let furthest = scene.furthest.unwrap_or(0);
+        let furthest = lesson.furthest.unwrap_or(0);
         player.playback.wait_mut().request_pause();
         self.show_pause_at(furthest, player)
     }
@@ -153,29 +153,29 @@ impl Coursework {
     }
 
     pub(crate) fn lesson_view(&self, player: &Player) -> Option<LessonView> {
-        let scene = self.lesson()?;
+        let lesson = self.lesson()?;
         Some(LessonView {
-            lesson: scene.lesson(),
-            played: Rc::clone(&scene.played),
-            pauses: Rc::clone(&scene.pauses),
-            focus: scene.focus.clone(),
-            charts: Rc::clone(&scene.charts),
-            invitation: scene.invitations.get(&scene.current).copied(),
-            declares_beginners: scene.is_for_beginners,
-            current: scene.current,
-            arrived: scene.arrived,
+            lesson: lesson.lesson(),
+            played: Rc::clone(&lesson.played),
+            pauses: Rc::clone(&lesson.pauses),
+            focus: lesson.focus.clone(),
+            charts: Rc::clone(&lesson.charts),
+            invitation: lesson.invitations.get(&lesson.current).copied(),
+            declares_beginners: lesson.is_for_beginners,
+            current: lesson.current,
+            arrived: lesson.arrived,
             left: self.has_left_script(player),
-            guesses: Rc::clone(&scene.guesses),
+            guesses: Rc::clone(&lesson.guesses),
         })
     }
 
     /// The fragment of a URL that opens the lesson at its present pause, or at the moment that the user has
     /// stepped to.
     pub(crate) fn scripted_fragment(&self, player: &Player) -> Option<String> {
-        let scene = self.scripted(player)?;
+        let lesson = self.scripted(player)?;
         let pause = self.fragment()?;
-        let is_at_pause = player.playback.frame().events == scene.pause().position.events;
-        Some(if scene.arrived && !is_at_pause {
+        let is_at_pause = player.playback.frame().events == lesson.pause().position.events;
+        Some(if lesson.arrived && !is_at_pause {
             link::with_moment(&pause, player.playback.shown())
         } else {
             pause

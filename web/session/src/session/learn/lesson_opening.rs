@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::{CHECKED_SEEDS, Scene, ScenePlayer, SceneSource};
+use glassraft_lessons::lesson::{CHECKED_SEEDS, Lesson, LessonPlayer, LessonSource};
 use glassraft_run::Branches;
 
 use crate::browser;
@@ -14,22 +14,22 @@ use super::lesson_preparation::{LessonOpening, LessonPreparation};
 
 impl Coursework {
     pub(crate) fn open_lesson(
-        source: SceneSource,
+        source: LessonSource,
         opening: LessonOpening,
     ) -> Result<(Self, Player), CommandError> {
-        let scene = Scene::parse(source.text()).map_err(CommandError::Scene)?;
-        Self::prepare(scene, source, opening, None)
+        let lesson = Lesson::parse(source.text()).map_err(CommandError::Lesson)?;
+        Self::prepare(lesson, source, opening, None)
     }
 
     /// Opens a lesson at a pause, and shows what the user has tried out there.
     pub(crate) fn resume_lesson(
-        source: SceneSource,
+        source: LessonSource,
         pause: usize,
         experiment: glassraft_share::Session,
     ) -> Result<(Self, Player), CommandError> {
-        let scene = Scene::parse(source.text()).map_err(CommandError::Scene)?;
+        let lesson = Lesson::parse(source.text()).map_err(CommandError::Lesson)?;
         Self::prepare(
-            scene,
+            lesson,
             source,
             LessonOpening::Pause(pause, None),
             Some(experiment),
@@ -41,33 +41,35 @@ impl Coursework {
         question: QuizQuestion,
         random: u64,
     ) -> Result<(Self, Player), CommandError> {
-        let scene = parsed(question.lesson);
-        let seeds: Vec<u64> = CHECKED_SEEDS.filter(|seed| *seed != scene.seed()).collect();
+        let lesson = parsed(question.lesson);
+        let seeds: Vec<u64> = CHECKED_SEEDS
+            .filter(|seed| *seed != lesson.seed())
+            .collect();
         let index = usize::try_from(random % seeds.len() as u64).unwrap_or(0);
         let opening = LessonOpening::Question {
             step: question.step,
             order: random,
         };
         Self::prepare(
-            scene.with_seed(seeds[index]),
-            SceneSource::BuiltIn(question.lesson),
+            lesson.with_seed(seeds[index]),
+            LessonSource::BuiltIn(question.lesson),
             opening,
             None,
         )
     }
 
     fn prepare(
-        scene: Scene,
-        source: SceneSource,
+        lesson: Lesson,
+        source: LessonSource,
         opening: LessonOpening,
         experiment: Option<glassraft_share::Session>,
     ) -> Result<(Self, Player), CommandError> {
         let preparation = LessonPreparation {
             source,
-            pictures: scene.pictures(),
-            charts: scene.charts().map(|it| it.cloned().map(Rc::new)).collect(),
-            is_for_beginners: scene.is_for_beginners(),
-            player: ScenePlayer::new(scene).map_err(CommandError::Scene)?,
+            pictures: lesson.pictures(),
+            charts: lesson.charts().map(|it| it.cloned().map(Rc::new)).collect(),
+            is_for_beginners: lesson.is_for_beginners(),
+            player: LessonPlayer::new(lesson).map_err(CommandError::Lesson)?,
             opening,
             experiment,
         };
@@ -112,7 +114,7 @@ impl Coursework {
                     player.show_newest();
                     player.playback.wait_mut().request_pause();
                 }
-                return Err(CommandError::Scene(error));
+                return Err(CommandError::Lesson(error));
             }
         }
         Ok(())
@@ -123,7 +125,7 @@ impl Coursework {
         opening: LessonOpening,
         player: &mut Player,
     ) -> Result<(), CommandError> {
-        let current = self.lesson().map_or(0, |scene| scene.current);
+        let current = self.lesson().map_or(0, |lesson| lesson.current);
         match opening {
             LessonOpening::Pause(_, None) => self.show_pause(player),
             LessonOpening::Pause(_, shown) => {

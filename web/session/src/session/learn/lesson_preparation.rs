@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::{Pause, Picture, ScenePlayer, SceneSource};
+use glassraft_lessons::lesson::{LessonPlayer, LessonSource, Pause, ViewKind};
 use glassraft_run::Branches;
 use glassraft_share::Position;
 
@@ -29,9 +29,9 @@ pub(crate) enum LessonOpening {
 }
 
 pub(super) struct LessonPreparation {
-    pub(super) source: SceneSource,
-    pub(super) player: ScenePlayer,
-    pub(super) pictures: Vec<Option<Picture>>,
+    pub(super) source: LessonSource,
+    pub(super) player: LessonPlayer,
+    pub(super) pictures: Vec<Option<ViewKind>>,
     pub(super) charts: Rc<[Option<Rc<Experiment>>]>,
     pub(super) is_for_beginners: bool,
     pub(super) opening: LessonOpening,

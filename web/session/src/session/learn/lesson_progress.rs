@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::{
-    BuiltInScene, Invitation, Named, Pause, Picture, PlayedScene, SceneSource,
+use glassraft_lessons::lesson::{
+    BuiltInLesson, Invitation, LessonSource, Named, Pause, PlayedLesson, ViewKind,
 };
 use glassraft_run::{BranchId, Branches};
 use glassraft_share::Position;
@@ -25,12 +25,12 @@ pub(crate) struct Answers {
 }
 
 pub(crate) struct LessonProgress {
-    pub(crate) source: SceneSource,
+    pub(crate) source: LessonSource,
     /// The step whose question a quiz asks; `None` for the whole lesson.
     pub(crate) asked: Option<usize>,
     /// The steps whose first answer has counted.
     pub(crate) counted: BTreeSet<usize>,
-    pub(crate) played: Rc<PlayedScene>,
+    pub(crate) played: Rc<PlayedLesson>,
     pub(crate) pauses: Rc<[Pause]>,
     /// What the views keep in sight at each pause, if the lesson declares it.
     pub(crate) focus: Option<Rc<[Named]>>,
@@ -40,7 +40,7 @@ pub(crate) struct LessonProgress {
     /// For each pause, the experiment whose chart takes the place of the view.
     pub(crate) charts: Rc<[Option<Rc<Experiment>>]>,
     /// The view that the lesson chooses for each pause.
-    pub(crate) pictures: Vec<Option<Picture>>,
+    pub(crate) pictures: Vec<Option<ViewKind>>,
     /// The number of the run that the session shows, because a step can start a new run.
     pub(crate) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.
@@ -59,10 +59,10 @@ pub(crate) struct LessonProgress {
 
 impl LessonProgress {
     /// The built-in lesson that plays; `None` for a user's own lesson.
-    pub(crate) fn lesson(&self) -> Option<&'static BuiltInScene> {
+    pub(crate) fn lesson(&self) -> Option<&'static BuiltInLesson> {
         match self.source {
-            SceneSource::BuiltIn(lesson) => Some(lesson),
-            SceneSource::Text(_) => None,
+            LessonSource::BuiltIn(lesson) => Some(lesson),
+            LessonSource::Text(_) => None,
         }
     }
 

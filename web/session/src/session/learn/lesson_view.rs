@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::{BuiltInScene, Invitation, Named, Pause, PlayedScene};
+use glassraft_lessons::lesson::{BuiltInLesson, Invitation, Named, Pause, PlayedLesson};
 
 use crate::model::PageView;
 
@@ -12,8 +12,8 @@ use crate::model::PageView;
 #[derive(Clone, Debug)]
 pub struct LessonView {
     /// The built-in lesson that plays; `None` for a user's own lesson.
-    pub lesson: Option<&'static BuiltInScene>,
-    pub played: Rc<PlayedScene>,
+    pub lesson: Option<&'static BuiltInLesson>,
+    pub played: Rc<PlayedLesson>,
     pub pauses: Rc<[Pause]>,
     /// What the views keep in sight at each pause, if the lesson declares it.
     pub focus: Option<Rc<[Named]>>,

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, is_client_line};
-use glassraft_lessons::scene::{
-    PlayedPart, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
+use glassraft_lessons::lesson::{
+    Lesson, LessonError, LessonPlayer, LessonSource, PlayedLesson, PlayedPart, Text,
 };
 use glassraft_run::{NodeFrame, Recording, Run};
 use glassraft_share::Position;
@@ -89,15 +89,15 @@ impl Lane {
         recording
     }
 
-    fn new(system: SystemKind, run: &Run, scene: &PlayedScene) -> Self {
+    fn new(system: SystemKind, run: &Run, lesson: &PlayedLesson) -> Self {
         let mut before = 0;
-        let mut events_before = scene.start.events;
+        let mut events_before = lesson.start.events;
         // The first leader stays at the same place.
-        let first = scene
+        let first = lesson
             .steps
             .first()
             .and_then(|step| Some(run.frame_after(step.part.end.events).ok()?.leader()?.node));
-        let steps = scene.steps.iter().map(|step| {
+        let steps = lesson.steps.iter().map(|step| {
             let PlayedPart { end, key, .. } = &step.part;
             let entries = step.part.entries.iter();
             let duration = end.at - before;
@@ -138,7 +138,7 @@ impl Lane {
         Self {
             system,
             steps: steps.collect(),
-            intro: scene.intro.clone(),
+            intro: lesson.intro.clone(),
             recording: Rc::new(run.recording().clone()),
         }
     }
@@ -186,17 +186,17 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
 
 /// Plays a lesson on one system after the other.
 pub struct LanePlayer {
-    source: Rc<SceneSource>,
+    source: Rc<LessonSource>,
     waiting: VecDeque<SystemKind>,
-    playing: Option<(SystemKind, ScenePlayer)>,
+    playing: Option<(SystemKind, LessonPlayer)>,
 }
 
 impl LanePlayer {
-    pub fn new(source: Rc<SceneSource>) -> Result<Self, SceneError> {
-        let scene = Scene::parse(source.text())?;
+    pub fn new(source: Rc<LessonSource>) -> Result<Self, LessonError> {
+        let lesson = Lesson::parse(source.text())?;
         Ok(Self {
             source,
-            waiting: scene.system_kinds().iter().copied().collect(),
+            waiting: lesson.systems().iter().copied().collect(),
             playing: None,
         })
     }
@@ -210,12 +210,12 @@ impl LanePlayer {
     pub fn advance(
         &mut self,
         over_budget: impl FnMut() -> bool,
-    ) -> Result<Option<Lane>, SceneError> {
+    ) -> Result<Option<Lane>, LessonError> {
         if self.playing.is_none()
             && let Some(system) = self.waiting.pop_front()
         {
-            let scene = Scene::parse_on(self.source.text(), Some(system))?;
-            self.playing = Some((system, ScenePlayer::new(scene)?));
+            let lesson = Lesson::parse_on(self.source.text(), Some(system))?;
+            self.playing = Some((system, LessonPlayer::new(lesson)?));
         }
         let Some((system, mut player)) = self.playing.take() else {
             return Ok(None);
@@ -224,8 +224,8 @@ impl LanePlayer {
             self.playing = Some((system, player));
             return Ok(None);
         }
-        let (run, mut scene) = player.into_played();
-        scene.translate(&words::lessons::translation(Item::of_lesson(&self.source)));
-        Ok(Some(Lane::new(system, &run, &scene)))
+        let (run, mut lesson) = player.into_played();
+        lesson.translate(&words::lessons::translation(Item::of_lesson(&self.source)));
+        Ok(Some(Lane::new(system, &run, &lesson)))
     }
 }

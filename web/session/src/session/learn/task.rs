@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::task::{PreparedTask, TaskSource, deeds_of};
+use glassraft_lessons::task::{PreparedTask, TaskSource, student_actions_of};
 use glassraft_run::{Recording, RunPosition};
 use glassraft_share::{Position, link};
 
@@ -35,7 +35,7 @@ impl Coursework {
     ) -> Result<(Self, Player), CommandError> {
         let prepared = prepare_for(&task, &recording)?;
         // A link without actions shows no solution, and only sets the task.
-        if deeds_of(&recording, &prepared).is_empty() {
+        if student_actions_of(&recording, &prepared).is_empty() {
             task.owner = TaskOwner::User;
         }
         let RunPosition { events, at, .. } = prepared.start;

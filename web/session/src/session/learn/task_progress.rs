@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::Translation;
-use glassraft_lessons::task::{Deed, GoalState, Judge, PreparedTask, Solved, TaskSource};
+use glassraft_lessons::lesson::Translation;
+use glassraft_lessons::task::{GoalState, Judge, PreparedTask, Solved, StudentAction, TaskSource};
 use glassraft_run::BranchId;
 
 use crate::model::{Item, TaskOwner, TaskToOpen};
@@ -65,7 +65,7 @@ pub struct TaskView {
     /// The goals at the moment of the solution; empty without one.
     pub goals_when_solved: Vec<GoalState>,
     /// What the student has done in the active branch.
-    pub deeds: Vec<Deed>,
+    pub student_actions: Vec<StudentAction>,
     /// Whether the run is too long to be judged.
     pub is_too_long: bool,
     /// The student's earlier attempts, newest first.
@@ -83,5 +83,5 @@ impl TaskView {
 #[derive(Clone, Debug, PartialEq)]
 pub struct EarlierAttempt {
     pub branch: BranchId,
-    pub deeds: Vec<String>,
+    pub student_actions: Vec<String>,
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_assignments::Work;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 
 use crate::model::{Exercise, Mistake, Query, Screen};
 use crate::session::view::View;
@@ -36,7 +36,7 @@ impl View {
         self.trace.as_ref()?.source.served_as.as_deref()
     }
 
-    pub fn side_by_side(&self) -> Option<&Rc<SceneSource>> {
+    pub fn side_by_side(&self) -> Option<&Rc<LessonSource>> {
         match &self.screen {
             Screen::SideBySide(source) => Some(source),
             _ => None,

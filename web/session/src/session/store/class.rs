@@ -89,9 +89,9 @@ impl Store {
             return Some(cover);
         }
         let session = self.0.session.borrow();
-        let scene = session.coursework.scripted(&session.player)?;
-        let step = &scene.played.steps[scene.pause().step];
-        let pause = scene.pause();
+        let lesson = session.coursework.scripted(&session.player)?;
+        let step = &lesson.played.steps[lesson.pause().step];
+        let pause = lesson.pause();
         let part = match &step.question {
             Some(question) if pause.answered => &question.reveal,
             _ => &step.part,

@@ -4,8 +4,8 @@ use std::cell::RefMut;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_lessons::questions::Arrangement;
-use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::StepKind;
 
 use crate::browser;
@@ -62,7 +62,7 @@ impl Store {
         self.schedule_frame();
     }
 
-    fn start_lesson(&self, source: &SceneSource, view: &mut View) -> Result<(), CommandError> {
+    fn start_lesson(&self, source: &LessonSource, view: &mut View) -> Result<(), CommandError> {
         self.open_lesson(source.clone(), LessonOpening::Start, view)
     }
 
@@ -163,9 +163,9 @@ impl Store {
                 player().skip_phase(view.speed)?;
             }
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
-            SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
-            SessionCommand::SeeAs(node) => view.picture_choice.see_as(node),
-            SessionCommand::EnlargeCatalogs(is_on) => view.picture_choice.enlarge_catalogs(is_on),
+            SessionCommand::ShowView(picture) => view.view_choice.choose(Some(picture)),
+            SessionCommand::SeeAs(node) => view.view_choice.see_as(node),
+            SessionCommand::EnlargeCatalogs(is_on) => view.view_choice.enlarge_catalogs(is_on),
             SessionCommand::Seek(at) => player().seek(at)?,
             SessionCommand::GoTo(events) => player().go_to(events)?,
             SessionCommand::ShowMoment(moment) => player().show_opened(Some(moment))?,
@@ -286,7 +286,7 @@ fn guess(session: &mut Session, answer: usize, view: &View) {
 /// Gives the focus to the button that goes on with the lesson, so that the space bar does what that button says.
 fn focus_next() {
     browser::blur();
-    browser::focus_named_once_drawn("scene-next");
+    browser::focus_named_once_drawn("lesson-next");
 }
 
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
@@ -330,7 +330,7 @@ fn ask_why(session: &mut Session, asked: WhyCommand, view: &mut View) -> Result<
 fn skip(session: &mut Session, view: &mut View) {
     if view.can_skip() || view.seen_by().is_some() {
         // No single node knows the outcome.
-        view.picture_choice.see_as(None);
+        view.view_choice.see_as(None);
         skip_to_outcome(&mut session.player, &session.undo);
         view.is_held |= view.playing && view.page == PageView::Presenting;
         // A live cluster cannot be hurried.
@@ -395,7 +395,7 @@ fn explain(
     view: &mut View,
 ) -> Result<(), CommandError> {
     uncover_panel(view);
-    view.picture_choice.choose(Some(Picture::Logs));
+    view.view_choice.choose(Some(ViewKind::Logs));
     session.submit(node, line)
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_console::prompt_node;
-use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Run;
 use glassraft_share::{Position, Start, link};
@@ -43,7 +43,7 @@ impl Store {
                 ExamEffect::Update(screen) => view.screen = screen,
                 ExamEffect::OpenLesson(lesson, screen, opening) => {
                     self.show_coursework(
-                        Coursework::open_lesson(SceneSource::Text(lesson), opening)?,
+                        Coursework::open_lesson(LessonSource::Text(lesson), opening)?,
                         screen,
                         view,
                     );
@@ -71,7 +71,7 @@ impl Store {
     fn start_paused(
         &self,
         run: &Run,
-        picture: Picture,
+        picture: ViewKind,
         view: &mut View,
     ) -> Result<(), CommandError> {
         let loaded = Position {
@@ -82,7 +82,7 @@ impl Store {
             Player::open(run.recording().clone(), Some(loaded), false)?,
             view,
         );
-        view.picture_choice.choose(Some(picture));
+        view.view_choice.choose(Some(picture));
         view.playing = false;
         view.drawer = view.drawer.and(Some(Tab::Console));
         Ok(())
@@ -94,7 +94,7 @@ impl Store {
             let start = Start::of_system(mistake.system());
             let seed = browser::random_seed();
             self.start_default_run(Start { seed, ..start }, view)?;
-            view.picture_choice.choose(Some(Picture::Logs));
+            view.view_choice.choose(Some(ViewKind::Logs));
         }
         self.uncover_run(view);
         view.drawer = view.drawer.and(Some(Tab::Console));

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_share::Position;
 
 use crate::model::{CommandError, Notice, PageView, Screen, TrialId, WatchedTrial};
@@ -85,7 +85,7 @@ impl Store {
             lesson,
         };
         self.show_run(KeptRun::new(player, Screen::Trial(Rc::new(trial))), view);
-        view.picture_choice.choose(Some(Picture::Cluster));
+        view.view_choice.choose(Some(ViewKind::Cluster));
         view.playing = false;
         view.drawer = None;
         Ok(())

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_assignments::is_assignment;
 use glassraft_base::stdio::clean_text;
 use glassraft_lessons::lecture::{LectureSource, is_lecture};
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::task::{TaskSource, is_task};
 use glassraft_share::backup::Backup;
 use glassraft_share::session::read_material;
@@ -90,7 +90,7 @@ impl Store {
             return self.open_task(TaskSource::Text(text.to_owned()).into(), view);
         }
         if is_lesson(text) {
-            let source = SceneSource::Text(text.to_owned());
+            let source = LessonSource::Text(text.to_owned());
             return self.open_lesson(source, LessonOpening::Start, view);
         }
         if !text.contains('{') && self.open_link(text.trim(), view)? {
@@ -119,7 +119,7 @@ impl Store {
             return Ok(true);
         }
         if TaskSource::from_fragment(fragment).is_none()
-            && SceneSource::from_fragment(fragment).is_none()
+            && LessonSource::from_fragment(fragment).is_none()
         {
             return Ok(false);
         }

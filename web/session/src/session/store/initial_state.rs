@@ -2,7 +2,7 @@
 
 use glassraft_base::Behaviour;
 use glassraft_lessons::lecture::LectureSource;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Recording;
 use glassraft_share::{LinkError, Start, link};
@@ -10,8 +10,8 @@ use glassraft_world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    CommandError, Notice, PageView, PictureChoice, Screen, SessionToOpen, Speed, Tab, TaskOwner,
-    TaskToOpen, Theme,
+    CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen,
+    Theme, ViewChoice,
 };
 use crate::session::cluster::first_run::{TEXTBOOK_SEEDS, first_screen, fresh};
 use crate::session::cluster::player::Player;
@@ -89,13 +89,13 @@ pub(super) fn recovered_own_run(
         .player
         .origin
         .hand_over_after(usize::try_from(note.prepared).ok()?);
-    let mut picture_choice = PictureChoice::default();
-    picture_choice.choose_from(&note.link);
+    let mut view_choice = ViewChoice::default();
+    view_choice.choose_from(&note.link);
     Some(KeptRun {
         key: note.key,
         id: note.id,
         playing: note.playing,
-        picture_choice: Some(picture_choice),
+        view_choice: Some(view_choice),
         ..KeptRun::new(session, Screen::OwnRun)
     })
 }
@@ -190,7 +190,7 @@ pub(super) fn open_fragment(
 ) -> Result<Opened, AddressError> {
     let invalid = |reason| AddressError::Command(CommandError::Line(reason));
     let (run, shown) = link::split_moment(fragment);
-    if let Some(lesson) = SceneSource::from_fragment(run) {
+    if let Some(lesson) = LessonSource::from_fragment(run) {
         let (source, pause) = lesson.map_err(invalid)?;
         let (opened, playing) = match (pause, link::run_in(fragment)) {
             (Some(number), Some(experiment)) => {

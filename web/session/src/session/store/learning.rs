@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::task::TaskSource;
 
 use crate::browser;
@@ -24,7 +24,7 @@ impl Store {
         match command {
             LearnCommand::Open(item) => self.open_item(item, view)?,
             LearnCommand::FinishSideBySide => {
-                if let Some(&SceneSource::BuiltIn(lesson)) = view.side_by_side().map(Rc::as_ref) {
+                if let Some(&LessonSource::BuiltIn(lesson)) = view.side_by_side().map(Rc::as_ref) {
                     record(&Advance::Finished(lesson), view);
                 }
             }
@@ -39,7 +39,7 @@ impl Store {
                         Screen::Task,
                         view,
                     );
-                    if !(task.deeds.is_empty() && task.attempts.is_empty()) {
+                    if !(task.student_actions.is_empty() && task.attempts.is_empty()) {
                         self.shelf().former = Some(attempt);
                         view.notice = Some(Rc::new(Notice::RunReplaced));
                     }
@@ -72,11 +72,11 @@ impl Store {
         match (item, view.progress.place(item)) {
             (Item::Task(task), _) => self.open_task(TaskSource::BuiltIn(task).into(), view),
             (Item::Lesson(lesson), None) => {
-                self.open_lesson(SceneSource::BuiltIn(lesson), LessonOpening::Start, view)
+                self.open_lesson(LessonSource::BuiltIn(lesson), LessonOpening::Start, view)
             }
             (Item::Lesson(lesson), Some(place)) => {
                 let opening = LessonOpening::Pause(place.pause, None);
-                self.open_lesson(SceneSource::BuiltIn(lesson), opening, view)?;
+                self.open_lesson(LessonSource::BuiltIn(lesson), opening, view)?;
                 view.playing = false;
                 Ok(())
             }

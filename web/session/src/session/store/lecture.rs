@@ -22,8 +22,8 @@ impl Store {
         command: LectureCommand,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        let scene = view.throttled.lesson.as_ref();
-        let effect = view.lecture.execute(command, scene, browser::epoch_ms());
+        let lesson = view.throttled.lesson.as_ref();
+        let effect = view.lecture.execute(command, lesson, browser::epoch_ms());
         match effect.map_err(CommandError::Lecture)? {
             Some(LectureEffect::Show(stop)) => self.show_stop(*stop, view)?,
 
@@ -53,9 +53,9 @@ impl Store {
                 view.screen = screen.clone();
             }
         }
-        let scene = self.query(Session::lesson_view);
+        let lesson = self.query(Session::lesson_view);
         view.lecture
-            .arrive(stop, scene.as_ref(), view.runs, browser::epoch_ms());
+            .arrive(stop, lesson.as_ref(), view.runs, browser::epoch_ms());
         view.page = PageView::Presenting;
         Ok(())
     }

@@ -38,7 +38,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::StepKind;
 use glassraft_share::link;
 use gloo::events::EventListener;
@@ -47,7 +47,7 @@ use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
+use crate::model::{Day, PageView, Screen, Speed, Theme, ViewChoice};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
@@ -132,7 +132,7 @@ impl Store {
             screen,
             id,
             playing,
-            picture_choice,
+            view_choice,
             ..
         } = initial.run;
         session.coursework.judge_task(&mut session.player);
@@ -165,8 +165,8 @@ impl Store {
             today: browser::today(),
             ..first_view(&session)
         };
-        view.picture_choice.choose_from(&browser::whole_fragment());
-        view.picture_choice = picture_choice.unwrap_or(view.picture_choice);
+        view.view_choice.choose_from(&browser::whole_fragment());
+        view.view_choice = view_choice.unwrap_or(view.view_choice);
         update_picture(&mut view, &mut session);
         if session.player.seen_by.is_some() {
             view.throttled = Rc::new(throttled_view(&session));
@@ -317,13 +317,13 @@ impl Store {
     /// Follows an address in which only the view has changed.
     fn show_view_of_address(&self) {
         let address = browser::whole_fragment();
-        if let Some(picture) = link::picture_of(&address).and_then(|name| Picture::parse(&name)) {
-            self.send(SessionCommand::ShowPicture(picture));
+        if let Some(picture) = link::picture_of(&address).and_then(|name| ViewKind::parse(&name)) {
+            self.send(SessionCommand::ShowView(picture));
         }
         let view = self.view();
         let wanted = link::witness_of(&address);
         let is_enlarged = link::has_whole_catalog(&address);
-        if is_enlarged != view.picture_choice.has_enlarged_catalogs() {
+        if is_enlarged != view.view_choice.has_enlarged_catalogs() {
             self.send(SessionCommand::EnlargeCatalogs(is_enlarged));
         }
         if wanted != view.seen_by() && (wanted.is_some() || view.throttled.lesson.is_none()) {
@@ -381,8 +381,8 @@ fn first_view(session: &Session) -> View {
     let throttled = Rc::new(throttled_view(session));
     View {
         page: PageView::default(),
-        picture: Picture::default(),
-        picture_choice: PictureChoice::default(),
+        picture: ViewKind::default(),
+        view_choice: ViewChoice::default(),
         screen: if session.coursework.has_lesson() {
             Screen::Lesson
         } else if session.coursework.task().is_some() {
@@ -492,13 +492,13 @@ fn update_caption(view: &View, session: &mut Session) -> bool {
 }
 
 fn update_picture(view: &mut View, session: &mut Session) {
-    view.picture_choice.follow(session.coursework.picture());
+    view.view_choice.follow(session.coursework.picture());
 
     let is_real = session.is_real();
-    view.picture_choice
+    view.view_choice
         .follow_observer(session.coursework.observer());
     let seen_by = view
-        .picture_choice
+        .view_choice
         .observer(view.setup.system)
         .filter(|node| !is_real && session.player.playback.frame().node(*node).is_some());
     // The drawer closes when the view narrows to one node's knowledge, because the console and the tools reveal the whole cluster.
@@ -506,9 +506,9 @@ fn update_picture(view: &mut View, session: &mut Session) {
         .take_if(|_| seen_by.is_some() && session.player.seen_by.is_none());
     session.player.seen_by = seen_by;
     view.picture = if is_real {
-        Picture::Cluster
+        ViewKind::Cluster
     } else {
-        view.picture_choice.shown(view.setup.system)
+        view.view_choice.shown(view.setup.system)
     };
 }
 

@@ -3,7 +3,7 @@
 use std::mem::replace;
 use std::rc::Rc;
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::{Position, Start, link};
@@ -30,7 +30,7 @@ impl Store {
     /// Opens a lesson: on its system, or on several side by side.
     pub(super) fn open_lesson(
         &self,
-        source: SceneSource,
+        source: LessonSource,
         opening: LessonOpening,
         view: &mut View,
     ) -> Result<(), CommandError> {
@@ -114,7 +114,7 @@ impl Store {
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
         if let Some(opened) = self.open_linked_plan(fragment, view) {
-            view.picture_choice.choose_from(&browser::whole_fragment());
+            view.view_choice.choose_from(&browser::whole_fragment());
             view.notice = opened
                 .err()
                 .map(|error| Rc::new(Notice::CommandFailed(error)));
@@ -136,7 +136,7 @@ impl Store {
         match open_fragment(fragment, note.as_ref()) {
             Ok(opened) => {
                 self.show_opened(opened, view);
-                view.picture_choice.choose_from(&browser::whole_fragment());
+                view.view_choice.choose_from(&browser::whole_fragment());
             }
             Err(error) => {
                 view.page = page_before;
@@ -191,7 +191,7 @@ impl Store {
         } else if !self.open_linked_experiment(fragment, view) {
             match open_fragment(fragment, None) {
                 Ok(mut opened) => {
-                    if let Some(Ok((_, Some(pause)))) = SceneSource::from_fragment(fragment) {
+                    if let Some(Ok((_, Some(pause)))) = LessonSource::from_fragment(fragment) {
                         opened.run.session.coursework.look_up(pause);
                     }
                     self.show_opened(opened, view);

@@ -43,11 +43,11 @@ pub(super) fn record_advances(session: &mut Session, view: &mut View) -> bool {
             if let Some(quiz) = &mut view.quiz
                 && quiz.question() == Some(question)
             {
-                let scene = session.coursework.lesson();
+                let lesson = session.coursework.lesson();
                 Rc::make_mut(quiz).answers.push(QuizAnswer {
                     question,
                     is_right,
-                    remember: scene.and_then(|scene| scene.played.remember.clone()),
+                    remember: lesson.and_then(|lesson| lesson.played.remember.clone()),
                 });
             } else if view.page == PageView::Presenting {
                 // This is the answer of a class.

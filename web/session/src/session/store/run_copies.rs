@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_share::{Position, link};
 
 use crate::browser;
@@ -37,7 +37,7 @@ impl RunCopies {
             let source = session
                 .coursework
                 .lesson()
-                .map(|scene| scene.source.clone());
+                .map(|played| played.source.clone());
             (
                 session.recording().clone(),
                 session.player.playback.shown(),
@@ -55,13 +55,13 @@ impl RunCopies {
         let mut videos = video::of_run(copy.run(), shown);
         let mut lesson = None;
         if let Some(source) = source {
-            let mut scene = Session::from(Coursework::open_lesson(source, LessonOpening::Start)?);
-            if !finish(&mut scene, is_wanted).await? {
+            let mut played = Session::from(Coursework::open_lesson(source, LessonOpening::Start)?);
+            if !finish(&mut played, is_wanted).await? {
                 return Ok(None);
             }
-            videos.extend(video::of_lesson(&mut scene));
+            videos.extend(video::of_lesson(&mut played));
             let original = page.view();
-            let store = projected(scene, page, original.picture_choice.chosen());
+            let store = projected(played, page, original.view_choice.chosen());
             // While the lesson asks about a table or a generated question, that is drawn in place of the run.
             store.adjust(|view| {
                 view.exam.adopt_table(original.exam.table().cloned());
@@ -70,7 +70,7 @@ impl RunCopies {
             lesson = Some(store);
         }
         let run = projected(copy, page, Some(page.view().picture));
-        run.adjust(|view| view.picture_choice.see_as(page.view().seen_by()));
+        run.adjust(|view| view.view_choice.see_as(page.view().seen_by()));
         Ok(Some(Self {
             videos: videos.into_iter().map(Rc::new).collect(),
             run,
@@ -80,13 +80,13 @@ impl RunCopies {
 
     /// The video of a part of a lecture.
     pub fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
-        let mut scene = Session::from(Coursework::open_lesson(
+        let mut played = Session::from(Coursework::open_lesson(
             staging.lesson,
             LessonOpening::Start,
         )?);
-        scene.finish_opening()?;
-        let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
-        let store = projected(scene, page, None);
+        played.finish_opening()?;
+        let videos = Vec::from_iter(video::of_lesson(&mut played).map(Rc::new));
+        let store = projected(played, page, None);
         store.adjust(|view| {
             view.exam.adopt_table(staging.table);
             view.screen = staging.screen;
@@ -120,7 +120,7 @@ impl RunCopies {
             .playback
             .show_with_replies(run, shot.moment());
         // The lesson does not override a view that was chosen for all its pictures.
-        view.picture_choice.forget_lesson();
+        view.view_choice.forget_lesson();
         // A run with simulated clients is not captioned by its phases, which skip most of their writes and so may miss the video's subject.
         if is_film && shot.text.is_none() && session.player.playback.frame().workload.clients == 0 {
             let directions = session.player.directions();
@@ -139,8 +139,8 @@ impl RunCopies {
     pub fn fragment(&self, shot: &Shot) -> Option<String> {
         self.store(shot).query(|session| match shot.pause {
             Some(pause) => {
-                let scene = session.coursework.lesson()?.fragment.as_ref()?;
-                Some(SceneSource::with_pause(scene, pause))
+                let lesson = session.coursework.lesson()?.fragment.as_ref()?;
+                Some(LessonSource::with_pause(lesson, pause))
             }
             None => {
                 let run = link::encode(session.recording()).ok()?;
@@ -171,12 +171,12 @@ async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, C
 
 /// A store that shows a session as a projector does, in the voice of the app. Without a `picture`, each pause has
 /// that of its lesson.
-fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
+fn projected(session: Session, page: &Store, picture: Option<ViewKind>) -> Store {
     let store = Store::detached(session);
     store.adjust(|view| {
         view.page = PageView::Presenting;
         view.voice = page.view().voice;
-        view.picture_choice.choose(picture);
+        view.view_choice.choose(picture);
     });
     store
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::browser;
-use crate::model::{Draft, PictureChoice, Quiz, Screen, WayBack};
+use crate::model::{Draft, Quiz, Screen, ViewChoice, WayBack};
 use crate::session::state::Session;
 
 /// Identifies a run in the browser's history, also after a reload.
@@ -20,7 +20,7 @@ pub(super) struct KeptRun {
     pub(super) id: Option<String>,
     pub(super) playing: bool,
     /// The views that were chosen; `None` for a new run, which goes on with the present choice.
-    pub(super) picture_choice: Option<PictureChoice>,
+    pub(super) view_choice: Option<ViewChoice>,
     pub(super) quiz: Option<Rc<Quiz>>,
     /// What the user has typed into the client's form.
     pub(super) draft: Draft,
@@ -35,7 +35,7 @@ impl KeptRun {
             screen,
             id: None,
             playing: true,
-            picture_choice: None,
+            view_choice: None,
             quiz: None,
             draft: Draft::default(),
         }

@@ -89,7 +89,7 @@ impl Store {
             screen: replace(&mut shelf.owner, next.screen),
             id: self.0.autosave.own_id(),
             playing: view.playing || view.is_held,
-            picture_choice: Some(view.picture_choice),
+            view_choice: Some(view.view_choice),
             quiz: view.question().and(view.quiz.clone()),
             draft: view.draft().clone(),
         };
@@ -119,9 +119,9 @@ impl Store {
         view.takes_single_steps = false;
         view.notice = None;
         view.inspection = None;
-        match next.picture_choice {
-            Some(choice) => view.picture_choice = choice,
-            None => view.picture_choice.forget_lesson(),
+        match next.view_choice {
+            Some(choice) => view.view_choice = choice,
+            None => view.view_choice.forget_lesson(),
         }
     }
 
@@ -130,7 +130,7 @@ impl Store {
         if opened.screen != Screen::OwnRun {
             self.shelf().former = None;
             self.show_run(opened, view);
-            view.picture_choice.choose(None);
+            view.view_choice.choose(None);
             return;
         }
         self.show_run(opened, view);

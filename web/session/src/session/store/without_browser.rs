@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
+use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_lessons::questions::{Arrangement, WhatIf};
-use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Run;
 use glassraft_share::Start;
@@ -103,7 +103,7 @@ impl Store {
     }
 
     /// A store of a lesson that was played to its end, at its first pause.
-    pub fn still_lesson(source: SceneSource) -> Self {
+    pub fn still_lesson(source: LessonSource) -> Self {
         let mut session = Session::from(
             Coursework::open_lesson(source, LessonOpening::Start).expect("the lesson is valid"),
         );
@@ -150,7 +150,7 @@ impl Store {
     }
 
     /// The sentences of the run, each with its event.
-    pub fn sentences(&self) -> Vec<(EventId, Sentence)> {
+    pub fn sentences(&self) -> Vec<(EventId, Caption)> {
         let session = self.0.session.borrow();
         let mut sentences = Vec::new();
         narrate(
@@ -180,21 +180,21 @@ impl Store {
     }
 
     /// Shows the same moment in a view.
-    pub fn show_as(&self, picture: Picture) {
+    pub fn show_as(&self, picture: ViewKind) {
         Rc::make_mut(&mut self.0.view.borrow_mut())
-            .picture_choice
+            .view_choice
             .choose(Some(picture));
         self.show(|_| Ok(()));
     }
 
     /// Enlarges the catalogs, or shrinks them.
     pub fn enlarge_still(&self, is_enlarged: bool) {
-        self.adjust(|view| view.picture_choice.enlarge_catalogs(is_enlarged));
+        self.adjust(|view| view.view_choice.enlarge_catalogs(is_enlarged));
     }
 
     /// Shows only what a node knows.
     pub fn see_still(&self, node: NodeId) {
-        self.adjust(|view| view.picture_choice.see_as(Some(node)));
+        self.adjust(|view| view.view_choice.see_as(Some(node)));
         self.show(|_| Ok(()));
     }
 

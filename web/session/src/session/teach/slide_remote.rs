@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
 use glassraft_lessons::lecture::Content;
-use glassraft_lessons::scene::{BuiltInScene, SceneSource};
+use glassraft_lessons::lesson::{BuiltInLesson, LessonSource};
 
 use crate::model::{Item, PageView, Plan};
 use crate::session::view::View;
@@ -38,12 +38,12 @@ impl View {
 
     /// The experiment whose chart the lesson shows in place of its run. Until playback reaches the chart's pause, the run is shown.
     pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
-        let scene = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
-        let is_there = self.throttled.frame.events == scene.pauses[scene.current].position.events;
+        let lesson = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
+        let is_there = self.throttled.frame.events == lesson.pauses[lesson.current].position.events;
         if !is_there {
             return None;
         }
-        scene.charts[scene.current].clone()
+        lesson.charts[lesson.current].clone()
     }
 
     /// Where *Next* leads.
@@ -51,9 +51,9 @@ impl View {
         if !self.can_turn() {
             return None;
         }
-        let scene = self.throttled.lesson.as_ref();
+        let lesson = self.throttled.lesson.as_ref();
         if !self.shows_slide() && self.side_by_side().is_none() {
-            let ended = scene.filter(|it| it.has_ended())?;
+            let ended = lesson.filter(|it| it.has_ended())?;
             if ended.played.remember.is_some() {
                 return Some(Turn::Takeaway);
             }
@@ -61,7 +61,7 @@ impl View {
         let onwards = match self.followed_plan() {
             Some(plan) => plan.next_part().map(Turn::Part),
             None if self.lecture.plan().is_some() => Some(Turn::Plan),
-            None => scene
+            None => lesson
                 .and_then(|it| next_lesson(it.lesson?))
                 .map(Turn::Lesson),
         };
@@ -73,8 +73,8 @@ impl View {
         if self.lecture.talk().shows_takeaway {
             return Some(Turn::Takeaway);
         }
-        let scene = self.throttled.lesson.as_ref();
-        let is_at_start = scene.is_some_and(|it| it.current == 0 && !it.left);
+        let lesson = self.throttled.lesson.as_ref();
+        let is_at_start = lesson.is_some_and(|it| it.current == 0 && !it.left);
         if !self.can_turn() || !(is_at_start || self.shows_slide() || self.side_by_side().is_some())
         {
             return None;
@@ -106,7 +106,7 @@ impl View {
         let systems = self.side_by_side().cloned();
         let projected = Projected {
             run: self.runs,
-            scene: self.throttled.lesson.as_ref(),
+            lesson: self.throttled.lesson.as_ref(),
             systems: systems.as_deref(),
             is_presented: self.page == PageView::Presenting,
             is_covered: self.is_covered(),
@@ -117,11 +117,11 @@ impl View {
 }
 
 /// The next lesson of the course that has pauses to step through.
-fn next_lesson(lesson: &'static BuiltInScene) -> Option<&'static BuiltInScene> {
+fn next_lesson(lesson: &'static BuiltInLesson) -> Option<&'static BuiltInLesson> {
     Item::Lesson(lesson)
         .following()
         .find_map(|item| match item {
-            Item::Lesson(next) if !SceneSource::BuiltIn(next).is_for_several() => Some(next),
+            Item::Lesson(next) if !LessonSource::BuiltIn(next).is_for_several() => Some(next),
             _ => None,
         })
 }

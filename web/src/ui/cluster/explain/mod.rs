@@ -12,7 +12,7 @@ pub(crate) use node_observations::Noticed;
 
 use glassraft_component::component;
 use glassraft_explanation::narration::writes_need_keys;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
@@ -38,7 +38,7 @@ pub(crate) fn Explain() -> Html {
         use_view(|view| words::story_lines::welcome(view.setup.system, view.cluster_size()).text());
     let has_copies =
         use_view(|view| view.nodes() > 1 && view.setup.system != SystemKind::Maelstrom);
-    let shows_cards = use_view(|view| view.picture == Picture::Cluster);
+    let shows_cards = use_view(|view| view.picture == ViewKind::Cluster);
     let is_at_end = use_view(View::is_at_end_of_story);
     let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());

@@ -21,7 +21,7 @@ use super::placement::place;
 
 /// What a card avoids covering, because the user is likely to need it next.
 const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, \
-    .client-form, .question, .scene-buttons, .start-here, .node-reason, .reason-list";
+    .client-form, .question, .lesson-buttons, .start-here, .node-reason, .reason-list";
 
 /// How the user has asked for an explanation.
 #[derive(Clone, Copy, PartialEq)]
@@ -108,7 +108,7 @@ pub(super) fn Card(props: &CardProps) -> Html {
     let onwards = if is_last {
         texts::common::close()
     } else {
-        texts::scenes::next()
+        texts::lesson_texts::next()
     };
     html! {
         <aside class="mark-card" ref={card} data-testid="mark-card" data-explained={mark.id()} aria-label={help::explain()}>
@@ -131,7 +131,7 @@ pub(super) fn Card(props: &CardProps) -> Html {
             if *trigger == Trigger::Tour {
                 <div class="tour-buttons">
                     <Button test_id="mark-legend" label={help::legend()} onclick={props.on_legend.reform(|_| ())} />
-                    <Button test_id="mark-back" repeats=true label={texts::scenes::back()} onclick={props.on_turn.reform(|_| false)} />
+                    <Button test_id="mark-back" repeats=true label={texts::lesson_texts::back()} onclick={props.on_turn.reform(|_| false)} />
                     <Button weight={Weight::Primary} test_id="mark-next" repeats=true label={onwards}
                         onclick={props.on_turn.reform(|_| true)} />
                 </div>

@@ -1,7 +1,7 @@
 //! The legend of the shown view.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::words;
 use crate::words::legend::{Group, Mark, Reading};
 
 /// The marks that the legend of a view lists without a sample.
-fn without_sample(picture: Picture) -> Vec<Mark> {
+fn without_sample(picture: ViewKind) -> Vec<Mark> {
     use Mark as M;
 
     let terms = [
@@ -38,9 +38,9 @@ fn without_sample(picture: Picture) -> Vec<Mark> {
         M::Views,
     ];
     let own: &[Mark] = match picture {
-        Picture::Sequence => &[M::Lane],
-        Picture::Logs => &[M::Index, M::Variables, M::NodeMenu, M::ProgramMessage],
-        Picture::Roles => &[M::Station, M::Transition, M::Timer, M::Partition],
+        ViewKind::Sequence => &[M::Lane],
+        ViewKind::Logs => &[M::Index, M::Variables, M::NodeMenu, M::ProgramMessage],
+        ViewKind::Roles => &[M::Station, M::Transition, M::Timer, M::Partition],
         _ => &[
             M::Index,
             M::RefusedVote,
@@ -60,16 +60,16 @@ fn without_sample(picture: Picture) -> Vec<Mark> {
 }
 
 /// The samples of the shapes in a view.
-fn samples(picture: Picture, system: SystemKind) -> Vec<(Mark, Html)> {
+fn samples(picture: ViewKind, system: SystemKind) -> Vec<(Mark, Html)> {
     match picture {
-        Picture::Sequence => marks_of_sequence(),
-        Picture::Logs => [
+        ViewKind::Sequence => marks_of_sequence(),
+        ViewKind::Logs => [
             marks_of_nodes(),
             marks_of_message_shapes(system),
             marks_of_logs(),
         ]
         .concat(),
-        Picture::Roles => [marks_of_nodes(), marks_of_message_shapes(system)].concat(),
+        ViewKind::Roles => [marks_of_nodes(), marks_of_message_shapes(system)].concat(),
         _ => [marks_of_nodes(), marks_of_cluster()].concat(),
     }
 }
@@ -107,7 +107,7 @@ pub(super) fn reading_link(mark: Mark) -> Html {
     match mark.reading() {
         Reading::Lesson(lesson) => {
             let label = help::lesson(words::lessons::title(lesson)).text();
-            phrase_html(&Piece::Scene(label, lesson.name().to_owned()).into())
+            phrase_html(&Piece::Lesson(label, lesson.name().to_owned()).into())
         }
         Reading::Manual(page) => manual_link(page),
     }
@@ -121,10 +121,10 @@ mod tests {
     #[test]
     fn every_explanation_is_in_a_legend_and_can_be_reached_from_the_picture_or_a_text() {
         let pictures = [
-            Picture::Cluster,
-            Picture::Logs,
-            Picture::Sequence,
-            Picture::Roles,
+            ViewKind::Cluster,
+            ViewKind::Logs,
+            ViewKind::Sequence,
+            ViewKind::Roles,
         ];
         let is_listed = |mark: &Mark| {
             pictures.into_iter().any(|picture| {

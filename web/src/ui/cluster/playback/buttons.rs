@@ -5,7 +5,7 @@ use icondata_lu::{LuChevronLeft, LuChevronRight, LuPause, LuPlay, LuSkipForward}
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, View, use_store, use_view};
-use crate::texts::{outcomes, panel, playback, scenes};
+use crate::texts::{lesson_texts, outcomes, panel, playback};
 use crate::ui::shared::widgets::{Button, Weight, icon_and_label};
 
 use super::held::{HeldProps, use_held};
@@ -31,7 +31,7 @@ pub(super) fn Buttons(props: &HeldProps) -> Html {
     };
     html! {
         <div class="buttons">
-            <Button test_id="step-back" label={scenes::back()} title={playback::step_back()} icon={LuChevronLeft} repeats=true
+            <Button test_id="step-back" label={lesson_texts::back()} title={playback::step_back()} icon={LuChevronLeft} repeats=true
                 onclick={store.on_click(SessionCommand::StepBack)} />
             <button type="button" class={classes!("with-icon", Weight::primary_if(leads_on && is_at_end).class())} data-testid="play"
                 data-repeats="true" data-playing={playing.to_string()} title={label} onclick={store.on_click(SessionCommand::TogglePlay)}>

@@ -57,7 +57,7 @@ pub(crate) fn Playback() -> Html {
         view.throttled
             .lesson
             .as_ref()
-            .is_some_and(|scene| !scene.left)
+            .is_some_and(|lesson| !lesson.left)
     });
     let is_desk = browser::use_desk();
     let has_lesson = use_view(|view| view.throttled.lesson.is_some());

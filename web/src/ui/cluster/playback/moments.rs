@@ -19,15 +19,15 @@ pub(super) struct MomentScale {
 
 /// Draws the moments of a lesson's steps. `to_x` converts times to CSS pixels.
 pub(super) fn moments(
-    scene: &LessonView,
+    lesson: &LessonView,
     scale: MomentScale,
     to_x: impl Fn(Micros) -> f64,
 ) -> Html {
     let MomentScale {
         radius, end, width, ..
     } = scale;
-    let present = scene.pauses[scene.current].step;
-    let steps = scene.played.steps.iter().enumerate();
+    let present = lesson.pauses[lesson.current].step;
+    let steps = lesson.played.steps.iter().enumerate();
     let all = steps.map(|(index, step)| {
         let class = match index.cmp(&present) {
             std::cmp::Ordering::Less => "done",
@@ -35,7 +35,7 @@ pub(super) fn moments(
             std::cmp::Ordering::Greater => "ahead",
         };
         let ahead = index.saturating_sub(present) as f64;
-        let remaining = (scene.played.steps.len() - present) as f64;
+        let remaining = (lesson.played.steps.len() - present) as f64;
         let x = match class {
             "ahead" => end + (width - end) * ahead / remaining,
             _ => to_x(step.part.end.at).min(end),
@@ -46,7 +46,7 @@ pub(super) fn moments(
     let mut free_from = 0.0;
     let moments = all.enumerate().map(|(index, (exact_x, class))| {
         // Moments of the same instant stand side by side, and each leaves room for those after it.
-        let later = (scene.played.steps.len() - 1 - index) as f64;
+        let later = (lesson.played.steps.len() - 1 - index) as f64;
         let x = exact_x.min(width - later * pitch).max(free_from);
         free_from = x + pitch;
         html! {

@@ -26,16 +26,16 @@ pub(crate) fn ThinTimeline() -> Html {
     // What a question has recorded ahead would give its answer away.
     let is_asking = use_view(|view| view.throttled.running_question.is_some());
     let drawn_end = if is_asking { now } else { end };
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let (voice, system) = use_view(|view| (view.voice, view.setup.system));
-    let naming = scene.is_none().then_some(Naming {
+    let naming = lesson.is_none().then_some(Naming {
         voice,
         system,
         font: size.height * 0.72,
     });
-    let window = window(end, scene.is_some());
+    let window = window(end, lesson.is_some());
     // The first and the last moment need room at the ends.
-    let (side, bar) = match scene {
+    let (side, bar) = match lesson {
         Some(_) => (size.height / 2.0, size.height * 0.24),
         None => (0.0, size.height),
     };
@@ -52,13 +52,13 @@ pub(crate) fn ThinTimeline() -> Html {
     let store = use_store();
     let onclick = asks.then(|| ask_on_click(store, place.clone()));
     html! {
-        <div class={classes!("thin-timeline", scene.is_some().then_some("has-moments"), asks.then_some("asks"))} ref={place}
+        <div class={classes!("thin-timeline", lesson.is_some().then_some("has-moments"), asks.then_some("asks"))} ref={place}
             aria-hidden="true" {onclick}>
             <svg width={px(size.width)} height={px(size.height)}>
                 <g transform={format!("translate({side:.1} 0)")}>
                     <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
                     { ribbon(system, &past, drawn_end, (y, bar), naming, &x) }
-                    { for scene.map(|scene| moments(&scene, scale, x)) }
+                    { for lesson.map(|lesson| moments(&lesson, scale, x)) }
                 </g>
             </svg>
         </div>

@@ -95,13 +95,13 @@ pub(super) struct TimelineProps {
 pub(super) fn Timeline(props: &TimelineProps) -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let past = use_view(|view| Rc::clone(&view.throttled.timeline));
     let (now, start, end) = use_times();
-    let scale = Scale::new(size.width, end, scene.is_some());
+    let scale = Scale::new(size.width, end, lesson.is_some());
     let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     // The moments of a lesson would cover the names.
-    let naming = scene.is_none().then_some(Naming {
+    let naming = lesson.is_none().then_some(Naming {
         voice,
         system,
         font: 13.0,
@@ -127,15 +127,15 @@ pub(super) fn Timeline(props: &TimelineProps) -> Html {
             points.push((point, left));
         }
     }
-    let drawn = match &scene {
-        Some(scene) => {
+    let drawn = match &lesson {
+        Some(lesson) => {
             let moment_scale = MomentScale {
                 y,
                 radius: 13.0,
                 end: x(end),
                 width: scale.width,
             };
-            moments(scene, moment_scale, x)
+            moments(lesson, moment_scale, x)
         }
         None => {
             let all = marks(&past.marks, x);

@@ -1,7 +1,7 @@
 //! Which step is explained at the shown moment.
 
 use glassraft_explanation::stop::Stop;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::RaftStep;
 
 use crate::session::{Insight, View};
@@ -17,7 +17,7 @@ pub(crate) enum Explained<'a> {
 impl<'a> Explained<'a> {
     pub(crate) fn of(view: &'a View, insight: &'a Insight) -> Option<Self> {
         let latest = || view.throttled.step.as_deref().map(Self::Step);
-        let shows_steps = view.picture == Picture::Logs
+        let shows_steps = view.picture == ViewKind::Logs
             || view.seen_by().is_some()
             || view.throttled.lesson.is_some();
         if insight.stop.is_none()

@@ -1,9 +1,9 @@
 //! The deciding rule in one line, wherever the panel has no room.
 
 use glassraft_component::component;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_explanation::stop::{Highlight, Verdict};
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use yew::prelude::*;
 
 use crate::browser::set_style;
@@ -38,7 +38,7 @@ impl DecidingRule {
             matches!(
                 stop.highlights[0],
                 Highlight::Narrated(
-                    Sentence::Crashed {
+                    Caption::Crashed {
                         lost_entries: 1..,
                         ..
                     },
@@ -49,14 +49,14 @@ impl DecidingRule {
         let is_present = !has_lost
             && (view.present_step().is_some()
                 || insight.stop.is_some()
-                || insight.phase.is_some() && view.picture == Picture::Logs);
+                || insight.phase.is_some() && view.picture == ViewKind::Logs);
         let reasoning = (has_rule_line(view) && is_present).then(|| reasoning(view, insight))??;
         let check = reasoning.check(reasoning.deciding?)?;
         // The short text of the rule about terms does not mention the majority, which is the point of this stop.
-        let commits = view.picture != Picture::Logs
+        let commits = view.picture != ViewKind::Logs
             && matches!(view.stop().map(|stop| &stop.highlights[0]),
                 Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
-        let has_variables = !matches!(view.picture, Picture::Cluster | Picture::Roles);
+        let has_variables = !matches!(view.picture, ViewKind::Cluster | ViewKind::Roles);
         Some(Self {
             has_variables,
             rule: if commits { Rule::Majority } else { check.rule },
@@ -104,7 +104,7 @@ impl DecidingRule {
 pub(crate) fn has_rule_line(view: &View) -> bool {
     view.setup.system.has_raft_log()
         && view.lesson_chart().is_none()
-        && (view.picture == Picture::Logs || view.throttled.insight.has_stepped)
+        && (view.picture == ViewKind::Logs || view.throttled.insight.has_stepped)
 }
 
 /// The line with the deciding rule. It keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.

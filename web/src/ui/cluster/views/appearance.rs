@@ -106,6 +106,6 @@ pub(super) fn state_class(state: NodeState) -> &'static str {
 
 /// Whether a picture names the changed rules. In a built-in lesson on the paper's Raft, a name could give an answer away.
 pub(super) fn names_changes(view: &View) -> bool {
-    let scene = view.throttled.lesson.as_ref();
-    view.setup.system != SystemKind::Raft || scene.is_none_or(|open| open.lesson.is_none())
+    let lesson = view.throttled.lesson.as_ref();
+    view.setup.system != SystemKind::Raft || lesson.is_none_or(|open| open.lesson.is_none())
 }

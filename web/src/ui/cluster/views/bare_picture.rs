@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use yew::prelude::*;
 
 use crate::browser::Size;
@@ -56,9 +56,9 @@ pub(super) fn BarePicture(props: &BarePictureProps) -> Html {
     }
     match picture {
         _ if seen_by.is_some() => html! { <KnownPicture {size} {kind} /> },
-        Picture::Roles => html! { <RolesPicture {size} {kind} /> },
-        Picture::Logs => html! { <LogsPicture {size} {kind} /> },
-        Picture::Sequence => html! { <SequencePicture {size} {kind} /> },
+        ViewKind::Roles => html! { <RolesPicture {size} {kind} /> },
+        ViewKind::Logs => html! { <LogsPicture {size} {kind} /> },
+        ViewKind::Sequence => html! { <SequencePicture {size} {kind} /> },
         _ => html! {
             <ClusterPicture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
             on_entry={Callback::noop()} open_menu={Callback::noop()} />

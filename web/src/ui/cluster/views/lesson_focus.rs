@@ -1,10 +1,10 @@
 //! What the open lesson or task names: values, keys, log indexes, terms and variables. Every view keeps them in sight.
 
-pub(super) use glassraft_lessons::scene::Named;
+pub(super) use glassraft_lessons::lesson::Named;
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::{PlayedScene, Text};
+use glassraft_lessons::lesson::{PlayedLesson, Text};
 use glassraft_lessons::task::PreparedTask;
 use glassraft_lessons::visible_data::in_texts;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ enum Source {
     /// The `focus` lines of all pauses, and the index of the current one.
     Declared(Rc<[Named]>, usize),
     Lesson {
-        played: PtrEq<PlayedScene>,
+        played: PtrEq<PlayedLesson>,
         step: usize,
         is_answered: bool,
     },
@@ -27,16 +27,16 @@ enum Source {
 
 impl Source {
     fn of(view: &View) -> Option<Self> {
-        let Some(scene) = &view.throttled.lesson else {
+        let Some(lesson) = &view.throttled.lesson else {
             let task = view.throttled.task.as_ref()?;
             return Some(Self::Task(PtrEq(Rc::clone(&task.prepared))));
         };
-        if let Some(focus) = &scene.focus {
-            return Some(Self::Declared(Rc::clone(focus), scene.current));
+        if let Some(focus) = &lesson.focus {
+            return Some(Self::Declared(Rc::clone(focus), lesson.current));
         }
-        let pause = scene.pauses.get(scene.current)?;
+        let pause = lesson.pauses.get(lesson.current)?;
         Some(Self::Lesson {
-            played: PtrEq(Rc::clone(&scene.played)),
+            played: PtrEq(Rc::clone(&lesson.played)),
             step: pause.step,
             is_answered: pause.answered,
         })

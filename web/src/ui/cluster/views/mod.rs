@@ -48,7 +48,7 @@ pub(crate) use text_width::text_em;
 
 use glassraft_base::etcd_api::Key;
 use glassraft_component::component;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_world::EventId;
 use icondata_lu::{LuCircleHelp, LuX};
 use yew::prelude::*;
@@ -70,7 +70,7 @@ use cluster::{ClusterPicture, Drag, KnownPicture, Layout, Mesh, use_ordered_need
 use logs::LogsPicture;
 use roles::RolesPicture;
 use sequence::SequencePicture;
-use switch::PictureSwitch;
+use switch::ViewSwitch;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ViewsProps {
@@ -127,7 +127,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let chart = use_view(View::lesson_chart);
     let named = lesson_focus::use_named();
     // The other views show terms, so they wait until a lesson has explained those.
-    let is_plain = (named.hides_logs || named.hides_terms) && shown == Picture::Cluster;
+    let is_plain = (named.hides_logs || named.hides_terms) && shown == ViewKind::Cluster;
     let seen_by = use_view(View::seen_by);
     let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
     // The course's first steps name all that they show, and have as few controls as possible.
@@ -154,7 +154,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         <section class={classes!("card", "views", may_ask.then_some("may-ask"), has_answer.then_some("answers"))}
             aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
-            <PictureSwitch place={switch} is_offered={has_switch} />
+            <ViewSwitch place={switch} is_offered={has_switch} />
             if has_tour {
                 <Button test_id="explain-marks" class="explain-marks" weight={Weight::Quiet} icon={LuCircleHelp} is_icon_only=true
                     label={texts::help::explain()} />
@@ -169,11 +169,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
                     <Button test_id="reveal" class="reveal" label={texts::knowledge::reveal(node).text()}
                         onclick={store.on_click(SessionCommand::SeeAs(None))}>{ " " }{ icon(LuX) }</Button>
-                } else if is_drawn && shown == Picture::Roles {
+                } else if is_drawn && shown == ViewKind::Roles {
                     <RolesPicture {size} {kind} {open_menu} />
-                } else if is_drawn && shown == Picture::Logs {
+                } else if is_drawn && shown == ViewKind::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
-                } else if is_drawn && shown == Picture::Sequence {
+                } else if is_drawn && shown == ViewKind::Sequence {
                     <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />
                 } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
@@ -187,7 +187,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             if let Some(contents) = message {
                 <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
             }
-            <div>if has_answer && shown != Picture::Cluster { <ReasonList /> }</div>
+            <div>if has_answer && shown != ViewKind::Cluster { <ReasonList /> }</div>
             { key_history }
             { props.children.clone() }
         </section>

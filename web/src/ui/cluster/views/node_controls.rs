@@ -58,7 +58,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
         .throttled
         .lesson
         .as_ref()
-        .is_some_and(|scene| scene.arrived && !scene.left);
+        .is_some_and(|lesson| lesson.arrived && !lesson.left);
     let narrated = || {
         let caption = view.throttled.caption.as_ref()?;
         Some(words::sentence(

@@ -1,7 +1,7 @@
 //! The switch between the views. Above the chart of a lesson, it leads to the experiment's settings.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use icondata_core::Icon;
 use icondata_lu::{LuArrowRightLeft, LuNetwork, LuRows3, LuSlidersHorizontal, LuWorkflow};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use crate::texts;
 use crate::ui::shared::widgets::{Button, Weight};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct PictureSwitchProps {
+pub(super) struct ViewSwitchProps {
     /// The element of the switch, which the sentence makes room for.
     pub(super) place: NodeRef,
     /// Whether the buttons are shown. The element stays without them, so that its size is still observed when they return.
@@ -21,11 +21,11 @@ pub(super) struct PictureSwitchProps {
 
 /// A button for each view. In a small window, the style sheet shows a single button that goes through them instead.
 #[component]
-pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
+pub(super) fn ViewSwitch(props: &ViewSwitchProps) -> Html {
     let store = use_store();
     let (shown, system) = use_view(|view| (view.picture, view.setup.system));
-    let show = |picture| store.on_click(SessionCommand::ShowPicture(picture));
-    let button = |picture: Picture| {
+    let show = |picture| store.on_click(SessionCommand::ShowView(picture));
+    let button = |picture: ViewKind| {
         html! {
             <Button key={picture.name()} test_id={format!("picture-{}", picture.name())} weight={Weight::Quiet}
                 is_pressed={picture == shown} label={name(picture)} onclick={show(picture)} />
@@ -64,20 +64,20 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
     }
 }
 
-fn name(picture: Picture) -> &'static str {
+fn name(picture: ViewKind) -> &'static str {
     match picture {
-        Picture::Logs => texts::views::logs(),
-        Picture::Sequence => texts::views::sequence(),
-        Picture::Roles => texts::roles::name(),
+        ViewKind::Logs => texts::views::logs(),
+        ViewKind::Sequence => texts::views::sequence(),
+        ViewKind::Roles => texts::roles::name(),
         _ => texts::views::cluster(),
     }
 }
 
-fn icon(picture: Picture) -> Icon {
+fn icon(picture: ViewKind) -> Icon {
     match picture {
-        Picture::Logs => LuRows3,
-        Picture::Roles => LuWorkflow,
-        Picture::Sequence => LuArrowRightLeft,
+        ViewKind::Logs => LuRows3,
+        ViewKind::Roles => LuWorkflow,
+        ViewKind::Sequence => LuArrowRightLeft,
         _ => LuNetwork,
     }
 }

@@ -8,10 +8,10 @@ use crate::session::View;
 /// The recent losses whose cause persists, oldest first. A lesson shows only those since its previous pause.
 pub(super) fn current_losses(view: &View) -> impl DoubleEndedIterator<Item = &LostMessage> {
     let frame = &view.frame;
-    let lesson = view.throttled.lesson.as_ref().filter(|scene| !scene.left);
-    let previous_pause = lesson.and_then(|scene| {
-        let previous = scene.pauses.get(scene.current.checked_sub(1)?)?;
-        (previous.run == scene.pauses.get(scene.current)?.run).then_some(previous.position.at)
+    let lesson = view.throttled.lesson.as_ref().filter(|lesson| !lesson.left);
+    let previous_pause = lesson.and_then(|lesson| {
+        let previous = lesson.pauses.get(lesson.current.checked_sub(1)?)?;
+        (previous.run == lesson.pauses.get(lesson.current)?.run).then_some(previous.position.at)
     });
     // The frame removes old losses only with its next event.
     let since = view

@@ -95,7 +95,7 @@ impl Controls<'_> {
         let (class, sign, said) = match (is_right, is_chosen) {
             (Some(true), true) => (Some("right"), "✓ ", practice::right_choice()),
             (Some(true), false) => (Some("missed"), "", practice::right_choice()),
-            (Some(false), true) => (Some("wrong"), "✕ ", texts::scenes::guess()),
+            (Some(false), true) => (Some("wrong"), "✕ ", texts::lesson_texts::guess()),
             _ => (None, "", ""),
         };
         html! {

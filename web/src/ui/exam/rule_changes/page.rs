@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::harm::Harm;
+use glassraft_lessons::harm::ChangeVerdict;
 use yew::prelude::*;
 
 use crate::browser;
@@ -117,7 +117,7 @@ html! { <Button {weight} test_id="play-etcd" label={rule_changes::play_etcd()} {
         <div class="change-buttons">
             if let Some(change) = mistake.in_paper() {
                 <div>
-                    if harm != Harm::NotFound {
+                    if harm != ChangeVerdict::NotFound {
                         <Button weight={Weight::Primary} test_id="play-change" label={log_table::play()}
                             onclick={store.on_click(ChangeCommand::Play(change))} />
                     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Destination, Item};
 use crate::session::{LearnCommand, SessionCommand, use_store, use_view};
-use crate::texts::scenes;
+use crate::texts::lesson_texts;
 use crate::ui::shared::widgets::{Button, Weight, terms_html};
 use crate::words;
 
@@ -23,25 +23,25 @@ pub(super) fn ChapterEnd(props: &ChapterEndProps) -> Html {
     let _language = use_view(|view| view.language);
     use_effect_with((), |()| browser::focus_named_in_place("chapter-end"));
     let learned = [
-        scenes::learned_order(),
-        scenes::learned_commit(),
-        scenes::learned_election(),
-        scenes::learned_read(),
+        lesson_texts::learned_order(),
+        lesson_texts::learned_commit(),
+        lesson_texts::learned_election(),
+        lesson_texts::learned_read(),
     ];
     html! {
-        <section class="scene for-beginners chapter-end">
-            <div class="scene-body">
-                <div class="scene-text scroller" tabindex="0" data-testid="chapter-end">
-                    <h2>{ scenes::chapter_done() }</h2>
+        <section class="lesson for-beginners chapter-end">
+            <div class="lesson-body">
+                <div class="lesson-text scroller" tabindex="0" data-testid="chapter-end">
+                    <h2>{ lesson_texts::chapter_done() }</h2>
                     <ul>for point in learned { <li><p>{ terms_html(point) }</p></li> }</ul>
-                    <Button test_id="try-yourself" label={scenes::try_yourself()}
+                    <Button test_id="try-yourself" label={lesson_texts::try_yourself()}
                         onclick={store.on_click(SessionCommand::Go(Destination::Cluster))} />
                 </div>
             </div>
-            <div class="scene-buttons">
-                <Button test_id="scene-back" label={scenes::back()} onclick={props.on_back.clone()} />
+            <div class="lesson-buttons">
+                <Button test_id="lesson-back" label={lesson_texts::back()} onclick={props.on_back.clone()} />
                 if let Some(next) = props.next {
-                    <Button test_id="scene-next" label={words::course::next(next)} weight={Weight::Primary}
+                    <Button test_id="lesson-next" label={words::course::next(next)} weight={Weight::Primary}
                         onclick={store.on_click(LearnCommand::Open(next))}>
                         { " " }<small>{ words::lessons::title(next) }</small>
                     </Button>

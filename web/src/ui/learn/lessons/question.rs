@@ -1,7 +1,7 @@
 //! The question of a step. The class answers before the run does.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::PlayedQuestion;
+use glassraft_lessons::lesson::PlayedQuestion;
 use yew::prelude::*;
 
 use crate::session::{LessonView, SessionCommand, Store, use_store};
@@ -11,27 +11,27 @@ use super::text::text_html;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct LessonQuestionProps {
-    pub(crate) scene: LessonView,
+    pub(crate) lesson: LessonView,
 }
 
 /// The question at which the lesson waits, or whose answer it shows. It stays while the run plays to the answer.
 #[component]
 pub(crate) fn LessonQuestion(props: &LessonQuestionProps) -> Html {
     let store = use_store();
-    let scene = &props.scene;
-    let pause = scene.pauses[scene.current];
-    let step = &scene.played.steps[pause.step];
-    let question = if (scene.arrived || pause.answered) && !scene.left {
+    let lesson = &props.lesson;
+    let pause = lesson.pauses[lesson.current];
+    let step = &lesson.played.steps[pause.step];
+    let question = if (lesson.arrived || pause.answered) && !lesson.left {
         step.question.as_ref()
     } else {
         None
     };
-    let guess = scene.guesses.get(&pause.step).copied();
+    let guess = lesson.guesses.get(&pause.step).copied();
     question.map_or_else(Html::default, |question| {
         html! {
             <>
                 <h2 class="unseen">{ text_html(&step.heading) }</h2>
-                { question_html(&store, question, guess, pause.answered && scene.arrived) }
+                { question_html(&store, question, guess, pause.answered && lesson.arrived) }
             </>
         }
     })
@@ -53,11 +53,11 @@ pub(crate) fn question_html(
         }
         let onclick = store.on_click(SessionCommand::Guess(index));
         let mark = if is_right {
-            texts::scenes::right()
+            texts::lesson_texts::right()
         } else if answered {
-            texts::scenes::wrong()
+            texts::lesson_texts::wrong()
         } else if is_guess {
-            texts::scenes::guess()
+            texts::lesson_texts::guess()
         } else {
             ""
         };

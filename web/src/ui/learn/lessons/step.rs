@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_console::ConsoleEntry;
-use glassraft_lessons::scene::PlayedPart;
+use glassraft_lessons::lesson::PlayedPart;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ const MAX_LINE_CHARS: usize = 80;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct LessonPanelProps {
-    pub(crate) scene: LessonView,
+    pub(crate) lesson: LessonView,
     /// Whether to leave out the buttons, which an embedded page has below.
     #[prop_or_default]
     pub(crate) embedded: bool,
@@ -40,13 +40,13 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let playing = use_view(|view| view.playing);
     // The commands would tell what a single node cannot know.
     let sees_all = use_view(|view| view.seen_by().is_none());
-    let scene = &props.scene;
-    let pause = scene.pauses[scene.current];
-    let step = &scene.played.steps[pause.step];
-    let is_at_end = scene.arrived && scene.current + 1 == scene.pauses.len();
+    let shown = &props.lesson;
+    let pause = shown.pauses[shown.current];
+    let step = &shown.played.steps[pause.step];
+    let is_at_end = shown.arrived && shown.current + 1 == shown.pauses.len();
     let progress = use_view(|view| Rc::clone(&view.progress));
     let lesson = if is_at_end {
-        scene.lesson.map(Item::Lesson)
+        shown.lesson.map(Item::Lesson)
     } else {
         None
     };
@@ -56,18 +56,18 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
         .find(|item| is_last_of_chapter && Some(*item) != lesson && !progress.is_done(*item));
     let next = left_out.or_else(|| lesson?.following().next());
     // The answer is known once the run has shown it.
-    let answered = pause.answered && scene.arrived;
+    let answered = pause.answered && shown.arrived;
     let question = step.question.as_ref();
     let part = match question {
         Some(question) if pause.answered => &question.reveal,
         _ => &step.part,
     };
-    let shown_question = if pause.answered || scene.arrived {
+    let shown_question = if pause.answered || shown.arrived {
         question
     } else {
         None
     };
-    let guess = scene.guesses.get(&pause.step).copied();
+    let guess = shown.guesses.get(&pause.step).copied();
     let point = use_view(View::answers_point);
     let mut explanation = if answered { part } else { &step.part }.text.clone();
     if point.is_some()
@@ -78,14 +78,14 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     explanation.retain(|paragraph| !paragraph.to_string().is_empty());
     let is_first = pause.step == 0 && !pause.answered;
     // With a question, there is no room for the heading beside the topic of the lesson.
-    let has_topic = is_first && !scene.played.intro.is_empty();
+    let has_topic = is_first && !shown.played.intro.is_empty();
     let (is_caption, has_terms) = use_view(|view| {
         (
             view.screen == Screen::Lesson && view.lesson_chart().is_none(),
             view.explains_terms(),
         )
     });
-    let has_heading = !(is_caption && !scene.left || has_topic && shown_question.is_some());
+    let has_heading = !(is_caption && !shown.left || has_topic && shown_question.is_some());
     let asked = shown_question.map(|shown| question_html(&store, shown, guess, answered));
     // The reply stands in place of the heading, and the text below explains it.
     let (reply, open) = if answered {
@@ -94,13 +94,13 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
         (None, asked)
     };
     let remember = if is_at_end {
-        scene.played.remember.as_ref()
+        shown.played.remember.as_ref()
     } else {
         None
     };
     let is_wrong = answered && guess.is_some() && guess != question.map(|asked| asked.right);
     let comes_back = is_wrong
-        && scene.lesson.is_some_and(|lesson| {
+        && shown.lesson.is_some_and(|lesson| {
             progress.comes_back(QuizQuestion {
                 lesson,
                 step: pause.step,
@@ -110,13 +110,13 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let body = use_fitted_text();
     let rules = use_rules_on_request();
     // In a very low window, the whole body of a step scrolls, and each pause begins at its top.
-    use_effect_with((body.clone(), scene.current, answered), |(scrolled, ..)| {
+    use_effect_with((body.clone(), shown.current, answered), |(scrolled, ..)| {
         scrolled
             .cast::<Element>()
             .inspect(|element| element.set_scroll_top(0));
     });
     let is_summing_up = use_state_eq(|| false);
-    let ends_chapter = is_last_of_chapter && left_out.is_none() && !scene.left && !props.embedded;
+    let ends_chapter = is_last_of_chapter && left_out.is_none() && !shown.left && !props.embedded;
     if !ends_chapter {
         is_summing_up.set(false);
     }
@@ -128,36 +128,36 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
         return html! { <ChapterEnd {next} on_back={sum_up(false)} /> };
     }
     html! {
-        <section class={classes!("scene", scene.is_for_beginners().then_some("for-beginners"))} ref={panel}
-            aria-label={scene.played.title.to_string()} data-testid="scene"
+        <section class={classes!("lesson", shown.is_for_beginners().then_some("for-beginners"))} ref={panel}
+            aria-label={shown.played.title.to_string()} data-testid="lesson"
             data-step={(pause.step + 1).to_string()}
-            data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()}
-            data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
+            data-pause={(shown.current + 1).to_string()} data-pauses={shown.pauses.len().to_string()}
+            data-arrived={shown.arrived.to_string()} data-left={shown.left.to_string()}>
             <header class="steps">
-                <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
-                { step_marks(scene) }
+                <p>{ phrase!(texts::lesson_texts::Step, step = pause.step + 1, steps = shown.played.steps.len()).text() }</p>
+                { step_marks(shown) }
             </header>
             // One region for screen readers, which always exists.
-            <div class="scene-body" ref={body} aria-live="polite">
+            <div class="lesson-body" ref={body} aria-live="polite">
                 if let Some(reply) = reply { <h2 class="unseen">{ text_html(&step.heading) }</h2>{ reply } }
                 // The key makes Yew recreate this element for each step, so that its text begins scrolled to the top.
-                <div key={scene.current} class="scene-text scroller" tabindex={(!scene.is_plain()).then_some("0")}>
+                <div key={shown.current} class="lesson-text scroller" tabindex={(!shown.is_plain()).then_some("0")}>
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
-                    if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
+                    if has_topic { <div class="topic">{ paragraphs(&shown.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">
                         // The caption shows this sentence, but only the panel is read out.
                         if let Some(point) = point { <p class="unseen">{ text_html(&point) }</p> }
                         <>{ if has_terms { paragraphs_with_terms(&explanation) } else { paragraphs(&explanation) } }</>
                     </div>
                     if comes_back { <p class="comes-back" data-testid="comes-back">{ texts::quiz::comes_back() }</p> }
-                    if sees_all && !scene.is_for_beginners() {
-                        { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
+                    if sees_all && !shown.is_for_beginners() {
+                        { commands(part, &step.part, answered || !pause.answered && shown.arrived) }{ rules }
                     }
                 </div>
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }
             </div>
-            if !props.embedded { { buttons(&store, scene, playing, next, ends_chapter.then(|| sum_up(true))) } }
+            if !props.embedded { { buttons(&store, shown, playing, next, ends_chapter.then(|| sum_up(true))) } }
         </section>
     }
 }
@@ -180,7 +180,7 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
         <details class="ran">
             <summary>
                 <code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code>
-                <span>{ texts::scenes::commands(part.entries.len()).text() }</span>
+                <span>{ texts::lesson_texts::commands(part.entries.len()).text() }</span>
             </summary>
             { for part.entries.iter().map(command) }
         </details>
@@ -188,10 +188,10 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
 }
 
 /// A mark for each step: those before, the present one, and those that follow.
-fn step_marks(scene: &LessonView) -> Html {
-    let present = scene.pauses[scene.current].step;
+fn step_marks(lesson: &LessonView) -> Html {
+    let present = lesson.pauses[lesson.current].step;
     let mark = |step: usize| html! { <i key={step} class={step_class(step, present)} /> };
-    html! { <span class="progress" aria-hidden="true">{ for (0..scene.played.steps.len()).map(mark) }</span> }
+    html! { <span class="progress" aria-hidden="true">{ for (0..lesson.played.steps.len()).map(mark) }</span> }
 }
 
 pub(crate) fn step_class(step: usize, present: usize) -> &'static str {
@@ -223,25 +223,31 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
 /// first.
 fn buttons(
     store: &Store,
-    scene: &LessonView,
+    lesson: &LessonView,
     playing: bool,
     next: Option<Item>,
     sum_up: Option<Callback<MouseEvent>>,
 ) -> Html {
-    let pause = scene.pauses[scene.current];
-    let is_last = scene.current + 1 == scene.pauses.len();
-    let title = if scene.left || sum_up.is_some() {
+    let pause = lesson.pauses[lesson.current];
+    let is_last = lesson.current + 1 == lesson.pauses.len();
+    let title = if lesson.left || sum_up.is_some() {
         None
     } else {
         next.map(words::lessons::title)
     };
-    let (label, command) = match (scene.left, scene.arrived, playing) {
+    let (label, command) = match (lesson.left, lesson.arrived, playing) {
         (true, ..) => (
-            texts::scenes::return_to_step(pause.step + 1).text(),
+            texts::lesson_texts::return_to_step(pause.step + 1).text(),
             SessionCommand::ReturnToLesson,
         ),
-        (_, false, true) => (texts::scenes::skip().to_owned(), SessionCommand::NextPause),
-        (_, false, false) => (texts::scenes::play().to_owned(), SessionCommand::TogglePlay),
+        (_, false, true) => (
+            texts::lesson_texts::skip().to_owned(),
+            SessionCommand::NextPause,
+        ),
+        (_, false, false) => (
+            texts::lesson_texts::play().to_owned(),
+            SessionCommand::TogglePlay,
+        ),
         (_, true, _) if is_last => match next {
             Some(next) => (
                 words::course::next(next).to_owned(),
@@ -249,44 +255,47 @@ fn buttons(
             ),
             None => way_out(&store.view().screen),
         },
-        _ if scene.waits_for_answer() => (
-            texts::scenes::show_answer().to_owned(),
+        _ if lesson.waits_for_answer() => (
+            texts::lesson_texts::show_answer().to_owned(),
             SessionCommand::NextPause,
         ),
-        (_, true, _) => (texts::scenes::next().to_owned(), SessionCommand::NextPause),
+        (_, true, _) => (
+            texts::lesson_texts::next().to_owned(),
+            SessionCommand::NextPause,
+        ),
     };
-    let is_skipping = !scene.arrived && playing;
+    let is_skipping = !lesson.arrived && playing;
     // One more click on the large button must not give the answer away.
-    let needs_guess = scene.needs_guess();
+    let needs_guess = lesson.needs_guess();
     let (label, onclick) = match sum_up {
-        Some(sum_up) => (texts::scenes::finish_chapter().to_owned(), sum_up),
+        Some(sum_up) => (texts::lesson_texts::finish_chapter().to_owned(), sum_up),
         // In a very low window, the answers may be out of sight.
         None if needs_guess => (
-            texts::scenes::choose_answer().to_owned(),
+            texts::lesson_texts::choose_answer().to_owned(),
             Callback::from(|_| browser::scroll_to_named_once_drawn("lesson-answers")),
         ),
         None => (label, store.on_click(command)),
     };
-    let is_at_start = scene.current == 0 && !scene.left;
+    let is_at_start = lesson.current == 0 && !lesson.left;
     // A beginner's first screen has no button that cannot be used yet.
-    let is_bare = is_at_start && scene.is_plain();
-    let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
+    let is_bare = is_at_start && lesson.is_plain();
+    let has_key = !(lesson.left || needs_guess || is_last && lesson.arrived);
     html! {
-        <div class="scene-buttons">
+        <div class="lesson-buttons">
             if !is_bare {
-                <Button test_id="scene-back" label={texts::scenes::back()} repeats=true
-                    onclick={store.on_click(SessionCommand::PreviousPause)} is_disabled={is_at_start && scene.arrived} />
+                <Button test_id="lesson-back" label={texts::lesson_texts::back()} repeats=true
+                    onclick={store.on_click(SessionCommand::PreviousPause)} is_disabled={is_at_start && lesson.arrived} />
             }
             if needs_guess {
-                <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}
+                <Button test_id="lesson-reveal" label={texts::lesson_texts::no_guess()} title={texts::lesson_texts::no_guess_hint()}
                     onclick={store.on_click(SessionCommand::NextPause)} />
             }
             if !(needs_guess && is_bare) {
-                <button type="button" class="primary" data-testid="scene-next" data-repeats="true" aria-disabled={needs_guess.to_string()}
+                <button type="button" class="primary" data-testid="lesson-next" data-repeats="true" aria-disabled={needs_guess.to_string()}
                     {onclick}>
                     { label }
                     if let Some(title) = title { { " " }<small>{ title }</small> }
-                    if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
+                    if has_key { <kbd>{ if is_skipping { "→" } else { texts::lesson_texts::space_key() } }</kbd> }
                 </button>
             }
         </div>

@@ -2,7 +2,7 @@
 
 use glassraft_base::stdio::StdStream;
 use glassraft_console::ConsoleEntry;
-use glassraft_lessons::scene::{SpanStyle, Text};
+use glassraft_lessons::lesson::{SpanStyle, Text};
 use yew::prelude::*;
 
 use crate::texts;
@@ -34,7 +34,7 @@ fn spans_html(text: &Text, plain_html: fn(&str) -> Html) -> Html {
 /// The sentence to remember.
 pub(crate) fn remember_html(text: &Text) -> Html {
     html! {
-        <p class="remember" data-testid="remember"><strong>{ texts::scenes::remember() }{ " " }</strong>{ text_html(text) }</p>
+        <p class="remember" data-testid="remember"><strong>{ texts::lesson_texts::remember() }{ " " }</strong>{ text_html(text) }</p>
     }
 }
 
@@ -59,7 +59,7 @@ pub(crate) fn command_html(entry: &ConsoleEntry, ended: bool) -> Html {
     let lines: Vec<&str> = entry.output.iter().map(|line| line.text.as_str()).collect();
     let is_silent = entry.exit == Some(0) && lines.is_empty();
     let (beside, below) = match (ended, &lines[..]) {
-        (false, _) | (true, []) if !is_silent => (texts::scenes::no_answer(), &[][..]),
+        (false, _) | (true, []) if !is_silent => (texts::lesson_texts::no_answer(), &[][..]),
         (true, [only]) if only.chars().count() <= MAX_BESIDE_CHARS => (*only, &[][..]),
         (true, all) => ("", all),
         (false, _) => ("", &[][..]),
@@ -72,7 +72,7 @@ pub(crate) fn command_html(entry: &ConsoleEntry, ended: bool) -> Html {
         html! { <span class={if is_error { "err" } else { "out" }}>{ clipped(line, 200) }</span> }
     });
     html! {
-        <div class="scene-command">
+        <div class="lesson-command">
             <span class="prompt">{ format!("{}$", entry.node) }</span>
             <span class="line">{ entry.line.trim_end_matches(" &") }</span>
             <span class="answer">{ beside }</span>

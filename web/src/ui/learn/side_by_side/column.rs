@@ -1,7 +1,7 @@
 //! The columns of the table: one for each step.
 
 use glassraft_base::Micros;
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use std::rc::Rc;
 
 use crate::session::Lane;

@@ -6,7 +6,7 @@ mod column;
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{Lesson, LessonSource, built_in_lessons};
 use glassraft_world::SystemKind;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
@@ -36,7 +36,7 @@ const BUDGET_MS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SideBySideProps {
-    pub(crate) source: PtrEq<SceneSource>,
+    pub(crate) source: PtrEq<LessonSource>,
 }
 
 /// What has been played so far.
@@ -87,7 +87,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
                 if !column.is_verdict() { <span class="number">{ number }</span> }
                 { text_html(&column.heading) }
                 if Some(number - 1) == first_covered && *is_covered && !is_voting {
-                    <Button test_id="show-verdicts" label={texts::scenes::show_answer()} weight={Weight::Primary}
+                    <Button test_id="show-verdicts" label={texts::lesson_texts::show_answer()} weight={Weight::Primary}
                         shortcut="ArrowRight" onclick={uncover.reform(|_: MouseEvent| ())} />
                 }
                 // The notes of the verdict stand below the table.
@@ -204,7 +204,7 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
 
 /// Plays the lesson a little at a time.
 #[hook]
-pub(crate) fn use_played(source: &PtrEq<SceneSource>) -> Played {
+pub(crate) fn use_played(source: &PtrEq<LessonSource>) -> Played {
     let played = use_state_eq(Played::default);
     let player = use_mut_ref(|| LanePlayer::new(Rc::clone(&source.0)));
     let has_ended = played.is_done || played.error.is_some();
@@ -286,28 +286,28 @@ fn Row(props: &RowProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct OthersProps {
-    source: PtrEq<SceneSource>,
-    notes: Vec<glassraft_lessons::scene::Text>,
+    source: PtrEq<LessonSource>,
+    notes: Vec<glassraft_lessons::lesson::Text>,
 }
 
 /// What else is worth knowing, and the other questions.
 #[component]
 fn Others(props: &OthersProps) -> Html {
     let store = use_store();
-    let scenes = use_memo((), |()| {
-        let scenes =
-            built_in_scenes().filter_map(|scene| Some((scene, Scene::parse(scene.source).ok()?)));
-        let several = scenes.filter(|(_, scene)| scene.system_kinds().len() > 1);
+    let lessons = use_memo((), |()| {
+        let lessons = built_in_lessons()
+            .filter_map(|lesson| Some((lesson, Lesson::parse(lesson.source).ok()?)));
+        let several = lessons.filter(|(_, lesson)| lesson.systems().len() > 1);
         several
-            .map(|(scene, _)| (scene, words::lessons::title(Item::Lesson(scene))))
+            .map(|(lesson, _)| (lesson, words::lessons::title(Item::Lesson(lesson))))
             .collect::<Vec<_>>()
     });
-    let others = scenes
+    let others = lessons
         .iter()
-        .filter(|(scene, _)| scene.source != props.source.text());
-    let button = |(scene, title): &(&'static glassraft_lessons::scene::BuiltInScene, String)| {
-        let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(scene)));
-        html! { <Button test_id={format!("scene-{}", scene.name)} label={title.clone()} weight={Weight::Link} onclick={store.on_click(open)} /> }
+        .filter(|(lesson, _)| lesson.source != props.source.text());
+    let button = |(lesson, title): &(&'static glassraft_lessons::lesson::BuiltInLesson, String)| {
+        let open = SessionCommand::OpenLesson(Rc::new(LessonSource::BuiltIn(lesson)));
+        html! { <Button test_id={format!("lesson-{}", lesson.name)} label={title.clone()} weight={Weight::Link} onclick={store.on_click(open)} /> }
     };
     html! {
         <footer class="card">

@@ -1,6 +1,6 @@
 //! The goals of a task, each with what the app observes at the shown moment.
 
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use glassraft_lessons::task::GoalState;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::task::Deed;
+use glassraft_lessons::task::StudentAction;
 use yew::prelude::*;
 
 use crate::session::{Session, TaskView, use_store};
@@ -22,7 +22,7 @@ pub(super) fn HandIn(props: &TaskProps) -> Html {
     html! {
         <div class="hand-in">
             <p class="solved">{ texts::tasks::hand_in_solved(task.prepared.title.to_string()).text() }</p>
-            { deeds(task) }
+            { student_actions(task) }
             if fragment.is_some() { <p>{ texts::tasks::hand_in_note() }</p> }
             { link_to_hand_in(fragment, "glassraft-task.txt", Weight::Primary) }
         </div>
@@ -56,13 +56,13 @@ pub(crate) fn link_to_hand_in(
 }
 
 /// What was done in the attempt.
-pub(super) fn deeds(task: &TaskView) -> Html {
-    html! { <ol class="deeds" tabindex="0">{ for task.deeds.iter().map(deed) }</ol> }
+pub(super) fn student_actions(task: &TaskView) -> Html {
+    html! { <ol class="student-actions" tabindex="0">{ for task.student_actions.iter().map(student_action) }</ol> }
 }
 
-fn deed(deed: &Deed) -> Html {
-    let outcome = deed.outcome.as_ref().map(|(is_ok, text)| {
+fn student_action(student_action: &StudentAction) -> Html {
+    let outcome = student_action.outcome.as_ref().map(|(is_ok, text)| {
         html! { <small data-ok={is_ok.to_string()}>{ text }</small> }
     });
-    html! { <li><span>{ &deed.text }</span>{ outcome }</li> }
+    html! { <li><span>{ &student_action.text }</span>{ outcome }</li> }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_assignments::{Part, Work};
 use glassraft_component::component;
-use glassraft_lessons::scene::Text;
+use glassraft_lessons::lesson::Text;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use crate::ui::shared::widgets::{Button, Weight, use_lost_focus};
 use crate::{browser, words};
 
 use super::goals::goals;
-use super::hand_in::{TaskProps, deeds};
+use super::hand_in::{TaskProps, student_actions};
 use super::solved_task::{SolvedButtons, why};
 
 #[component]
@@ -80,7 +80,7 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
         }
     };
     html! {
-        <section class="scene task" data-testid="task" data-solved={task.solved.is_some().to_string()} ref={place} tabindex="-1"
+        <section class="lesson task" data-testid="task" data-solved={task.solved.is_some().to_string()} ref={place} tabindex="-1"
             onmousedown={stay_in_console} onclick={leave_console}>
             <header>
                 <p>{ kind }</p>
@@ -91,7 +91,7 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                 <div class="order">if task.solved.is_none() { { paragraphs(&prepared.intro) } }</div>
                 { goals(&store, task) }
                 if task.variant.is_some() && work.is_none() { <p class="task-hint">{ texts::assignment::foreign() }</p> }
-                if owner != TaskOwner::User { { deeds(task) } }
+                if owner != TaskOwner::User { { student_actions(task) } }
                 if let Some(solved) = &task.solved {
                     if !is_to_explain { { why(&store, task, solved) } }
                 } else {
@@ -110,14 +110,14 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                 { rules }
             </div>
             if owner != TaskOwner::User {
-                <div class="scene-buttons">
+                <div class="lesson-buttons">
                     <Button test_id="try-yourself" label={texts::tasks::try_yourself()} weight={Weight::Primary}
                         onclick={store.on_click(LearnCommand::OpenTask(again))} />
                 </div>
             } else if task.solved.is_some() && task.variant.is_none() {
                 <SolvedButtons task={Rc::clone(task)} />
             } else {
-                <div class="scene-buttons">
+                <div class="lesson-buttons">
                     <Button test_id="start-again" label={texts::tasks::start_again()} onclick={store.on_click(LearnCommand::RestartTask)} />
                     if task.solved.is_none() {
                         { hint_button(&store, hints, all_hints, task.item().is_some() && task.variant.is_none()) }
@@ -142,7 +142,7 @@ fn part_of(work: &Work, variant: u64) -> Option<Part> {
 
 /// Whether the event is on one of the task's buttons while the console has the focus.
 fn is_while_typing(event: &MouseEvent) -> bool {
-    let buttons = ".whole:has(.console:focus-within) .scene-buttons";
+    let buttons = ".whole:has(.console:focus-within) .lesson-buttons";
     let target = event.target_dyn_into::<Element>();
     target.is_some_and(|pressed| matches!(pressed.closest(buttons), Ok(Some(_))))
 }
@@ -175,10 +175,11 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
 
 fn attempts(store: &Store, attempts: &[EarlierAttempt]) -> Html {
     let row = |attempt: &EarlierAttempt| {
-        let deeds = texts::list(attempt.deeds.iter().map(String::as_str)).text();
+        let student_actions =
+            texts::list(attempt.student_actions.iter().map(String::as_str)).text();
         html! {
             <li key={attempt.branch.0}>
-                <span title={deeds.clone()}>{ deeds }</span>
+                <span title={student_actions.clone()}>{ student_actions }</span>
                 <Button test_id="attempt" label={texts::tasks::go_back()} weight={Weight::Link}
                     onclick={store.on_click(SessionCommand::SwitchBranch(attempt.branch))} />
             </li>

@@ -45,7 +45,7 @@ pub(super) fn SolvedButtons(props: &TaskProps) -> Html {
     let next = props.task.item().and_then(|item| item.following().next());
     html! {
         <>
-            <div class="scene-buttons">
+            <div class="lesson-buttons">
                 <Button test_id="start-again" label={texts::tasks::start_again()} icon={LuRotateCcw} is_icon_only=true
                     onclick={store.on_click(LearnCommand::RestartTask)} />
                 <Button test_id="hand-in" label={texts::tasks::hand_in()} onclick={show.reform(|_| true)} />

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf, newcomer};
-use glassraft_lessons::scene::Picture;
 use glassraft_run::{NodeState, systems};
 use glassraft_world::SystemKind;
 
@@ -97,10 +97,10 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
     let run = &view.throttled;
     let system = view.setup.system;
     let tool = |tab| Ok(Effect::SendInFullPage(SessionCommand::ShowTab(tab)));
-    let picture = |wanted: Picture| {
+    let picture = |wanted: ViewKind| {
         pictures_of(system)
             .find(|offered| *offered == wanted)
-            .map(SessionCommand::ShowPicture)
+            .map(SessionCommand::ShowView)
             .ok_or(OtherSystem)
     };
     let speed = |steps| {
@@ -126,14 +126,14 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "events" | "time-travel" => return tool(Tab::Events),
         "watches" if system == SystemKind::Etcd => return tool(Tab::Tables),
         "watches" => Err(OtherSystem),
-        "view-cluster" => picture(Picture::Cluster),
-        "view-logs" => picture(Picture::Logs),
-        "view-sequence" => picture(Picture::Sequence),
-        "view-roles" => picture(Picture::Roles),
+        "view-cluster" => picture(ViewKind::Cluster),
+        "view-logs" => picture(ViewKind::Logs),
+        "view-sequence" => picture(ViewKind::Sequence),
+        "view-roles" => picture(ViewKind::Roles),
         "view-node" if view.seen_by().is_some() => Err(Needless),
         "view-node" => see_as_follower(&view).ok_or(OtherSystem),
         "explain-marks" => return Ok(Effect::Dialog(PageDialog::Tour)),
-        "enlarge" if view.picture != Picture::Cluster => Err(NotHere),
+        "enlarge" if view.picture != ViewKind::Cluster => Err(NotHere),
         "enlarge" => Ok(SessionCommand::EnlargeCatalogs(true)),
         "library-story" => (system == SystemKind::Etcd)
             .then_some(SessionCommand::SetVoice(Voice::Library))

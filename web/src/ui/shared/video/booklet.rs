@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_component::component;
 use glassraft_lessons::lecture::{Content, Part, Vote};
-use glassraft_lessons::scene::{Scene, SceneSource};
+use glassraft_lessons::lesson::{Lesson, LessonSource};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -103,8 +103,8 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
 }
 
 /// The title and the question of a lesson that compares systems. They stand for the lesson, because it has no pauses to draw.
-fn comparison(lesson: &SceneSource) -> SlideTexts {
-    let all = Scene::parse(lesson.text()).map(|scene| scene.texts());
+fn comparison(lesson: &LessonSource) -> SlideTexts {
+    let all = Lesson::parse(lesson.text()).map(|lesson| lesson.texts());
     let question = all.into_iter().flatten().nth(1).map(|mut text| {
         words::lessons::translation(Item::of_lesson(lesson)).apply(&mut text);
         (None, text)

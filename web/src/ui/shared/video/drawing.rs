@@ -15,7 +15,7 @@ use crate::session::{RunCopies, Shot, Video};
 use crate::ui::learn::experiment::finish_trials;
 use crate::ui::shared::widgets::PtrEq;
 
-use super::picture::{Look, Picture, video_size};
+use super::picture::{Look, ViewKind, video_size};
 
 /// What is drawn, and how.
 #[derive(Clone, PartialEq)]
@@ -43,7 +43,7 @@ pub(super) struct Drawing {
     /// The number of pictures to draw.
     pub(super) total: usize,
     /// The pictures that have been drawn, each with its index in the video.
-    pub(super) pictures: RefCell<Vec<(usize, Rc<Picture>)>>,
+    pub(super) pictures: RefCell<Vec<(usize, Rc<ViewKind>)>>,
     /// The file, or why there is none.
     pub(super) result: RefCell<Option<Result<Vec<u8>, String>>>,
     pub(super) is_cancelled: Cell<bool>,
@@ -69,7 +69,7 @@ impl Drawing {
     }
 
     /// The picture with this index in the video.
-    pub(super) fn picture(&self, index: usize) -> Option<Rc<Picture>> {
+    pub(super) fn picture(&self, index: usize) -> Option<Rc<ViewKind>> {
         let pictures = self.pictures.borrow();
         let found = pictures.iter().find(|(of, _)| *of == index);
         found.map(|(_, picture)| Rc::clone(picture))
@@ -138,7 +138,7 @@ async fn draw(
         if wanted().is_none() {
             return Ok(None);
         }
-        let picture = Picture::draw(&order.copies, shot, order.look).await?;
+        let picture = ViewKind::draw(&order.copies, shot, order.look).await?;
         if let Some(writer) = &mut writer {
             writer.add(&picture, shot.ms).await?;
         }
@@ -184,7 +184,7 @@ impl Writer {
         })
     }
 
-    async fn add(&mut self, picture: &Picture, ms: u32) -> Result<(), Failure> {
+    async fn add(&mut self, picture: &ViewKind, ms: u32) -> Result<(), Failure> {
         self.canvas.draw(&picture.file(self.size), 1).await?;
         match &mut self.content {
             Content::Gif(gif) => gif.add(self.canvas.pixels()?, ms)?,

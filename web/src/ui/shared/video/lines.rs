@@ -43,7 +43,7 @@ fn words(text: &Phrase) -> Vec<Vec<Span>> {
             Piece::Node(_) => "node-name",
             Piece::Strong(_) => "strong",
             Piece::Code(_) => "code",
-            Piece::Text(_) | Piece::Scene(..) => "",
+            Piece::Text(_) | Piece::Lesson(..) => "",
         };
         let whole = Phrase::from(piece.clone()).text();
         Vec::from_iter(whole.chars().map(|letter| (letter, style)))

@@ -1,6 +1,6 @@
 //! A picture of a video or of a handout, as an SVG file with the style rules of the view in it.
 
-use glassraft_lessons::scene;
+use glassraft_lessons::lesson;
 use glassraft_world::SystemKind;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
@@ -56,13 +56,13 @@ pub(super) enum Look {
 
 /// A picture without its style rules, and the text that belongs to it.
 #[derive(Debug, PartialEq)]
-pub(super) struct Picture {
+pub(super) struct ViewKind {
     xml: String,
     look: Look,
     pub(super) text: Phrase,
     pub(super) rule: Option<DecidingRule>,
     /// The view that the picture shows; `None` for a chart.
-    pub(super) view: Option<scene::Picture>,
+    pub(super) view: Option<lesson::ViewKind>,
     pub(super) system: SystemKind,
 }
 
@@ -70,7 +70,7 @@ pub(super) fn video_size(width: u16) -> (u16, u16) {
     (width, width / 16 * 9)
 }
 
-impl Picture {
+impl ViewKind {
     pub(super) async fn draw(copies: &RunCopies, shot: &Shot, look: Look) -> Result<Self, JsValue> {
         let store = copies.show(shot, look != Look::Paper).map_err(|error| {
             let notice = dates::notice(&Notice::CommandFailed(error));
@@ -128,9 +128,9 @@ impl Picture {
 
 /// Whether the picture shows a question of the lesson, or the way to one.
 fn leads_to_question(view: &View) -> bool {
-    view.throttled.lesson.as_ref().is_some_and(|scene| {
-        let pause = scene.pauses[scene.current];
-        !pause.answered && scene.played.steps[pause.step].question.is_some()
+    view.throttled.lesson.as_ref().is_some_and(|lesson| {
+        let pause = lesson.pauses[lesson.current];
+        !pause.answered && lesson.played.steps[pause.step].question.is_some()
     })
 }
 

@@ -11,7 +11,7 @@ use crate::ui::shared::widgets::{Button, PtrEq};
 use crate::{browser, words};
 
 use super::drawing::Drawing;
-use super::picture::Picture;
+use super::picture::ViewKind;
 
 /// A time in whole seconds, as it is told.
 pub(super) fn seconds(ms: u32) -> u32 {
@@ -101,7 +101,7 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(super) struct ImageProps {
     /// The picture to show; `None` until it is drawn.
-    pub(super) picture: Option<PtrEq<Picture>>,
+    pub(super) picture: Option<PtrEq<ViewKind>>,
     /// Whether the picture needs a description, because nothing beside it says what it shows.
     #[prop_or_default]
     pub(super) is_described: bool,

@@ -50,10 +50,10 @@ pub(super) fn video_of(copies: &RunCopies, subject: VideoSubject) -> Option<&Rc<
 }
 
 pub(super) fn title(copies: &RunCopies, video: &Video) -> Phrase {
-    let scene = copies.lesson();
-    let lesson = scene
+    let copy = copies.lesson();
+    let lesson = copy
         .as_ref()
-        .map(|scene| scene.played.title.to_string())
+        .map(|copy| copy.played.title.to_string())
         .unwrap_or_default();
     words::video::title(video.subject, video.written.as_ref(), &lesson)
 }

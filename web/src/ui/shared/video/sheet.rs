@@ -3,7 +3,7 @@
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{Picture, PlayedScene};
+use glassraft_lessons::lesson::{PlayedLesson, ViewKind};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -54,13 +54,13 @@ struct SheetQuestion {
     explanation: Option<Phrase>,
 }
 
-fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
-    let PlayedScene {
+fn lesson(video: &Video, drawing: &Drawing, lesson: &LessonView) -> Content {
+    let PlayedLesson {
         intro,
         steps,
         remember,
         ..
-    } = &*scene.played;
+    } = &*lesson.played;
     let mut content = Content {
         intro: paragraphs(intro),
         steps: Vec::new(),
@@ -68,7 +68,7 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
         remember: remember.as_ref().map(phrase),
         opens: (1, video.steps().next().map_or(0, |(picture, _)| picture)),
     };
-    let asking = scene
+    let asking = lesson
         .pauses
         .iter()
         .filter(|pause| steps[pause.step].question.is_some());
@@ -79,14 +79,14 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
     let paused = video
         .steps()
         .filter(|(_, name)| matches!(name, StepName::Lesson(_)));
-    for ((picture, _), (index, pause)) in paused.zip(scene.pauses.iter().enumerate()) {
+    for ((picture, _), (index, pause)) in paused.zip(lesson.pauses.iter().enumerate()) {
         let step = &steps[pause.step];
         let number = pause.step + 1;
         let place = Some((pause.run, pause.position));
-        let chart = &scene.charts[index];
+        let chart = &lesson.charts[index];
         if pause.answered {
             // A chart is the evidence for its answer, so it is printed unless the next step has it anyway.
-            if chart.is_some() && scene.charts.get(index + 1) != Some(chart) {
+            if chart.is_some() && lesson.charts.get(index + 1) != Some(chart) {
                 content.steps.push(Step {
                     number,
                     picture,
@@ -182,7 +182,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     } = props;
     let view = use_store().view();
     let content = match copies.lesson() {
-        Some(scene) if video.written.is_none() => lesson(video, drawing, &scene),
+        Some(shown) if video.written.is_none() => lesson(video, drawing, &shown),
         _ => write(video, drawing, &view),
     };
     let (opened, picture) = content.opens;
@@ -220,7 +220,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         .pictures
         .borrow()
         .iter()
-        .find_map(|(_, drawn)| (drawn.view == Some(Picture::Cluster)).then_some(drawn.system));
+        .find_map(|(_, drawn)| (drawn.view == Some(ViewKind::Cluster)).then_some(drawn.system));
     let key =
         |class: &'static str, name: &'static str| html! { <span><i {class} />{ name }</span> };
     html! {

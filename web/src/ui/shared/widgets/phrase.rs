@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_component::component;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
 use crate::browser;
@@ -26,7 +26,7 @@ pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>, has_terms: b
         }
         Piece::Code(text) => html! { <code>{ text }</code> },
         Piece::Strong(text) => html! { <b>{ text }</b> },
-        Piece::Scene(term, name) => lesson_link(term, name),
+        Piece::Lesson(term, name) => lesson_link(term, name),
     });
     pieces.collect()
 }
@@ -68,8 +68,8 @@ pub(crate) fn words_html(command: &str) -> Html {
 
 /// A link to the lesson about a term. It opens a new tab, because the lesson would replace what is shown.
 fn lesson_link(term: &str, name: &str) -> Html {
-    let scene = SceneSource::built_in(name).and_then(|scene| scene.to_fragment());
-    let Some(fragment) = scene else {
+    let lesson = LessonSource::built_in(name).and_then(|lesson| lesson.to_fragment());
+    let Some(fragment) = lesson else {
         return html! { <>{ term }</> };
     };
     html! { <a href={browser::with_own_language(&fragment)} target="_blank" rel="noopener">{ term }</a> }

@@ -1,7 +1,7 @@
 //! What phones show: the view as a picture, and the texts. Phones need no simulation for that.
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{PlayedScene, Text};
+use glassraft_lessons::lesson::{PlayedLesson, Text};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -37,11 +37,11 @@ const SIZE: Size = Size {
 pub(crate) fn ForPhones() -> Html {
     let store = use_store();
     let shown = use_view(|view| {
-        let scene = view.throttled.lesson.clone();
+        let lesson = view.throttled.lesson.clone();
         let moment = (view.runs, view.throttled.frame.events, view.picture);
         let look = (view.theme, languages(view));
         (
-            scene,
+            lesson,
             moment,
             look,
             view.lecture.talk().clone(),
@@ -103,14 +103,14 @@ async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
 /// What the phones show; `None` without a lesson.
 fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let view = store.view();
-    let scene = view.throttled.lesson.as_ref()?;
-    let item = scene.lesson.map(Item::Lesson);
-    let mut played = (*scene.played).clone();
+    let lesson = view.throttled.lesson.as_ref()?;
+    let item = lesson.lesson.map(Item::Lesson);
+    let mut played = (*lesson.played).clone();
     played.translate(&words::lessons::translation(item));
     let title = played.title.to_string();
-    let pause = scene.pauses[scene.current];
+    let pause = lesson.pauses[lesson.current];
     let step = &played.steps[pause.step];
-    let has_come = scene.arrived && !scene.left;
+    let has_come = lesson.arrived && !lesson.left;
     let question = if has_come {
         step.question.as_ref()
     } else {
@@ -130,19 +130,19 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
         None
     };
     let offered = question.map(|asked| asked.answers.len());
-    let named = scene.question_name().zip(offered);
+    let named = lesson.question_name().zip(offered);
     Some(PhoneScreen {
-        scene: name_for_votes(&view),
+        lesson: name_for_votes(&view),
         texts: PhoneTexts {
             title,
             step: phrase!(
-                texts::scenes::Step,
+                texts::lesson_texts::Step,
                 step = pause.step + 1,
-                steps = scene.played.steps.len()
+                steps = lesson.played.steps.len()
             )
             .text(),
             dark: view.is_dark(),
-            sentence: sentence(&view, scene, &played),
+            sentence: sentence(&view, lesson, &played),
             question: question
                 .map(|question| pieces(&question.text))
                 .unwrap_or_default(),
@@ -163,9 +163,9 @@ fn name_for_votes(view: &View) -> String {
     match (plan, view.exercise(), &view.throttled.lesson) {
         (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
         (_, Some(exercise), _) => exercise.question.id().to_string(),
-        (.., Some(scene)) => scene
+        (.., Some(lesson)) => lesson
             .lesson
-            .map_or_else(|| scene.played.title.original(), |it| it.name.to_owned()),
+            .map_or_else(|| lesson.played.title.original(), |it| it.name.to_owned()),
         _ => String::new(),
     }
 }
@@ -180,7 +180,7 @@ fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
     let title =
         plan.map(|it| words::lecture_parts::title(&words::lecture_parts::part(it, 0)).text());
     PhoneScreen {
-        scene: name_for_votes(view),
+        lesson: name_for_votes(view),
         texts: PhoneTexts {
             title: title.unwrap_or_default(),
             dark: view.is_dark(),
@@ -196,17 +196,17 @@ fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
 
 /// The step's heading and text, and the rule that has decided the shown moment. A question or the explanation of its
 /// answer takes the room of the text. `played` is the lesson in the phone's language.
-fn sentence(view: &View, scene: &LessonView, played: &PlayedScene) -> Pieces {
+fn sentence(view: &View, lesson: &LessonView, played: &PlayedLesson) -> Pieces {
     if view.asks_without_picture() {
         return Vec::new();
     }
-    let pause = scene.pauses[scene.current];
+    let pause = lesson.pauses[lesson.current];
     let step = &played.steps[pause.step];
     let mut pieces = Vec::from_iter(
         view.step_heading()
             .map(|_| (step.heading.to_string(), "heading")),
     );
-    let told = if pieces.is_empty() || !scene.arrived {
+    let told = if pieces.is_empty() || !lesson.arrived {
         view.caption()
     } else {
         if step.question.is_none() {
@@ -233,7 +233,7 @@ fn pieces_of_phrase(phrase: &Phrase) -> Pieces {
         Piece::Node(node) => (node.to_string(), "node"),
         Piece::Code(text) => (text.clone(), "code"),
         Piece::Strong(text) => (text.clone(), "strong"),
-        Piece::Scene(term, _) => ((*term).to_owned(), ""),
+        Piece::Lesson(term, _) => ((*term).to_owned(), ""),
     });
     pieces.collect()
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{SceneSource, Text};
+use glassraft_lessons::lesson::{LessonSource, Text};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ pub(crate) const SYSTEMS_QUESTION: &str = "systems";
 #[derive(PartialEq, Properties)]
 pub(crate) struct SystemsVoteProps {
     pub(crate) class: Rc<ClassReport>,
-    pub(crate) source: PtrEq<SceneSource>,
+    pub(crate) source: PtrEq<LessonSource>,
     /// What the lesson asks of each system.
     pub(crate) topic: Option<Text>,
     /// The systems, each with the verdict on it.
@@ -149,7 +149,7 @@ pub(crate) fn votes_on_systems(class: &ClassReport) -> bool {
 
 fn screen(
     store: &Store,
-    source: &SceneSource,
+    source: &LessonSource,
     mut topic: Option<Text>,
     systems: &[(SystemKind, bool)],
     is_covered: bool,
@@ -164,7 +164,7 @@ fn screen(
         .map(|(system, _)| vec![(system.name().to_owned(), "")]);
     let (text, right) = question_on_systems(systems);
     PhoneScreen {
-        scene: item.map_or(&*title, |item| item.name()).to_owned(),
+        lesson: item.map_or(&*title, |item| item.name()).to_owned(),
         texts: PhoneTexts {
             title,
             step: String::new(),

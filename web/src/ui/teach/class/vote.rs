@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::PlayedQuestion;
+use glassraft_lessons::lesson::PlayedQuestion;
 use yew::prelude::*;
 
 use crate::browser::{self, use_size};
@@ -27,10 +27,10 @@ const LONG_QUESTION: usize = 60;
 const LONG_ANSWER: usize = 55;
 
 /// Whether the class votes on the question of the present step, or sees its votes.
-pub(crate) fn is_voting(scene: &LessonView, class: &ClassReport) -> bool {
-    let is_there = scene.arrived || scene.pauses[scene.current].answered;
-    let question = if is_there && !scene.left {
-        scene.question_name()
+pub(crate) fn is_voting(lesson: &LessonView, class: &ClassReport) -> bool {
+    let is_there = lesson.arrived || lesson.pauses[lesson.current].answered;
+    let question = if is_there && !lesson.left {
+        lesson.question_name()
     } else {
         None
     };
@@ -39,20 +39,20 @@ pub(crate) fn is_voting(scene: &LessonView, class: &ClassReport) -> bool {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct VoteProps {
-    pub(crate) scene: LessonView,
+    pub(crate) lesson: LessonView,
     pub(crate) class: Rc<ClassReport>,
 }
 
 #[component]
 pub(crate) fn Vote(props: &VoteProps) -> Html {
-    let VoteProps { scene, class } = props;
+    let VoteProps { lesson, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
     let phrase = use_view(|view| view.step_heading().or_else(|| view.caption()));
     let context = use_view(View::step_text).filter(|told| !told.0.is_empty());
-    let pause = scene.pauses[scene.current];
-    let name = scene.question_name().unwrap_or_default();
+    let pause = lesson.pauses[lesson.current];
+    let name = lesson.question_name().unwrap_or_default();
     let phase = class.phase_of(&name).unwrap_or(VotePhase::Done);
-    let Some(question) = &scene.played.steps[pause.step].question else {
+    let Some(question) = &lesson.played.steps[pause.step].question else {
         return html! {};
     };
     let sentence = phrase.as_ref().map(phrase_html);
@@ -78,7 +78,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
     // In the second vote, the question takes further lines above the title.
     let is_long = !pause.answered
         && (phase == VotePhase::Second || texts::width(&question.text.to_string()) > LONG_QUESTION);
-    let votes = if pause.answered && scene.arrived {
+    let votes = if pause.answered && lesson.arrived {
         class.votes_on(&name)
     } else {
         None
@@ -95,7 +95,7 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
                 <h2 class={classes!(is_long.then_some("long"))}>{ title }</h2>
             </header>
             <ScaledViews />
-            { choices(question, pause.answered && scene.arrived, votes) }
+            { choices(question, pause.answered && lesson.arrived, votes) }
             if pause.answered { <RuleLine /><ThinTimeline /> } else { <Count class={Rc::clone(class)} {phase} on_next={on_next} /> }
         </>
     }
@@ -126,7 +126,7 @@ fn choices(question: &PlayedQuestion, is_known: bool, votes: Option<&[Vec<usize>
             <li key={index} class={classes!(is_right.then_some("right"))} data-testid={format!("choice-{}", index + 1)}>
                 <b class="letter">{ letter(index) }</b>
                 <div>
-                    <p class="text">{ text_html(text) }if is_right { <em>{ texts::scenes::right() }</em> }</p>
+                    <p class="text">{ text_html(text) }if is_right { <em>{ texts::lesson_texts::right() }</em> }</p>
                     if votes.is_some() { { row(0, index) } }
                     if votes.is_some() && has_second { { row(1, index) } }
                 </div>
@@ -180,7 +180,7 @@ pub(super) fn Count(props: &CountProps) -> Html {
     };
     let label = match phase {
         VotePhase::First => texts::class::close_vote(),
-        _ => texts::scenes::show_answer(),
+        _ => texts::lesson_texts::show_answer(),
     };
     html! {
         <footer class="count" data-testid="count" data-answered={class.answered.to_string()} data-phones={class.phones.to_string()}>

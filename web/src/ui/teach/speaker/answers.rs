@@ -107,7 +107,7 @@ impl Next {
     pub(super) fn of_question(class: Option<(&ClassReport, &str)>, is_covered: bool) -> Self {
         let voting = class.filter(|(class, name)| class.phase_of(name) == Some(VotePhase::First));
         let Some((class, _)) = voting else {
-            return Self::new(texts::scenes::show_answer());
+            return Self::new(texts::lesson_texts::show_answer());
         };
         let note = match (class.answered, class.agrees) {
             (0, _) => speaker::no_votes().into(),

@@ -41,7 +41,7 @@ pub(super) fn SlideNotes() -> Html {
     let at_code = report.and_then(|class| Next::of_code(&class, shows_code));
     html! {
         <>
-            <header class="lesson"><h1>{ lesson.or_else(lecture) }</h1></header>
+            <header class="speaker-head"><h1>{ lesson.or_else(lecture) }</h1></header>
             <section class="say" data-testid="speaker-notes" tabindex="0">
                 <h2>{ phrase_html(&slide.title) }</h2>
                 { slide.lines_html() }
@@ -56,7 +56,7 @@ pub(super) fn SlideNotes() -> Html {
 /// What *Next* does at the end of a lesson or on a slide; `None` if nothing follows.
 pub(super) fn next_turn(view: &View) -> Option<Next> {
     let title = match view.turn_onwards()? {
-        Turn::Takeaway => texts::scenes::remember().into(),
+        Turn::Takeaway => texts::lesson_texts::remember().into(),
         Turn::Part(index) => {
             words::lecture_parts::title(&words::lecture_parts::part(view.followed_plan()?, index))
         }
@@ -65,7 +65,7 @@ pub(super) fn next_turn(view: &View) -> Option<Next> {
         Turn::Nowhere => return None,
     };
     Some(Next {
-        label: texts::scenes::next().into(),
+        label: texts::lesson_texts::next().into(),
         note: Some(title),
     })
 }

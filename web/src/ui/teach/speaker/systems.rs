@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
 use crate::session::{Lane, use_store, use_view};
@@ -18,7 +18,7 @@ use super::plan::{OwnNotes, next_turn};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SystemsNotesProps {
-    pub(super) source: PtrEq<SceneSource>,
+    pub(super) source: PtrEq<LessonSource>,
     pub(super) is_covered: bool,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
     let answers = played.lanes.iter().enumerate().map(answer).collect();
     html! {
         <>
-            <header class="lesson"><h1>{ title.to_string() }</h1></header>
+            <header class="speaker-head"><h1>{ title.to_string() }</h1></header>
             <section class="say" data-testid="speaker-notes" tabindex="0">
                 <OwnNotes />
                 { for played.lanes.first().map(|lane| paragraphs(&lane.intro)) }

@@ -47,7 +47,7 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
         shows_all_keys,
     } = props.state;
     let is_covered = use_one_screen() && !was_uncovered;
-    let scene = use_view(|view| view.throttled.lesson.clone());
+    let lesson = use_view(|view| view.throttled.lesson.clone());
     let systems = use_view(|view| view.side_by_side().cloned().map(PtrEq));
     let has_class = use_view(View::presented_class).is_some();
     let is_presenting = use_view(|view| view.page == PageView::Presenting);
@@ -55,18 +55,18 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
     let is_improvising = use_view(View::is_improvising);
     let all_keys =
-        (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
+        (shows_all_keys || lesson.is_none() && systems.is_none()) && !shows_slide && !is_alone;
     let lists_why = use_view(|view| view.why.list().is_some());
     let lists_questions = use_view(View::lists_questions);
     let has_view = is_presenting && systems.is_none();
-    let asks = scene.as_ref().is_some_and(LessonView::waits_for_answer);
-    let notes = match (systems, scene) {
+    let asks = lesson.as_ref().is_some_and(LessonView::waits_for_answer);
+    let notes = match (systems, lesson) {
         (Some(source), _) => {
             let key = Rc::as_ptr(&source.0) as usize;
             html! { <><SystemsNotes {key} {source} {is_covered} /></> }
         }
         _ if shows_slide => html! { <SlideNotes /> },
-        (None, Some(scene)) => html! { <LessonNotes {scene} {is_covered} /> },
+        (None, Some(lesson)) => html! { <LessonNotes {lesson} {is_covered} /> },
         (None, None) => html! { <FreeNotes /> },
     };
     html! {

@@ -2,20 +2,20 @@
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Error;
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 
 use crate::cluster::kubernetes;
 use crate::shared::names::{entry, key, lease_id, typed, value};
 use crate::texts::{Phrase, Piece, Voice, clients, phrase};
 
-pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
-    match sentence {
-        Sentence::Requested {
+pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
+    match caption {
+        Caption::Requested {
             node,
             subject,
             down,
         } => requested(voice, *node, subject, *down),
-        Sentence::Responded {
+        Caption::Responded {
             node,
             read: Some(read),
             ..
@@ -23,25 +23,25 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             Some(found) => phrase!(clients::Finds, voice, node, value = value(found)),
             None => clients::finds_nothing(voice, *node),
         },
-        Sentence::Responded {
+        Caption::Responded {
             node, succeeded, ..
         } => match succeeded {
             None => clients::hears(voice, *node),
             Some(true) => clients::hears_success(voice, *node),
             Some(false) => clients::hears_failure(voice, *node),
         },
-        Sentence::RequestFailed {
+        Caption::RequestFailed {
             node,
             error,
             unknown,
         } => failed(*node, error, *unknown),
-        Sentence::LeaseExpired { node, lease } => {
+        Caption::LeaseExpired { node, lease } => {
             phrase!(clients::LeaseExpired, voice, lease = lease_id(*lease), node)
         }
-        Sentence::StartedKeepAlive { node, lease } => {
+        Caption::StartedKeepAlive { node, lease } => {
             phrase!(clients::KeepsAlive, voice, lease = lease_id(*lease), node)
         }
-        Sentence::StartedWatch {
+        Caption::StartedWatch {
             node,
             key: watched,
             from,
@@ -55,13 +55,13 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
                 revision = from
             ),
         },
-        Sentence::ReceivedWatchEvents {
+        Caption::ReceivedWatchEvents {
             node,
             changes,
             revision,
         } => phrase!(clients::SeesChanges, voice, node, revision, changes),
-        Sentence::StreamBroke { node } => clients::stream_broke(voice, *node),
-        Sentence::StreamEnded { node, error } => {
+        Caption::StreamBroke { node } => clients::stream_broke(voice, *node),
+        Caption::StreamEnded { node, error } => {
             phrase!(clients::StreamEnded, voice, node, error = error.to_string())
         }
         _ => Phrase::default(),

@@ -3,44 +3,44 @@
 use std::cmp::Ordering;
 
 use glassraft_base::NodeId;
-use glassraft_explanation::narration::{Refusal, Sentence, Tally};
+use glassraft_explanation::narration::{Caption, Refusal, Tally};
 
 use crate::texts::{Phrase, Voice, elections, phrase};
 
-pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
-    match *sentence {
-        Sentence::StartedElection {
+pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
+    match *caption {
+        Caption::StartedElection {
             node,
             term,
             timed_out,
         } => phrase!(elections::Started, voice, node, term, timed_out),
-        Sentence::StartedPreVote { node, term } => {
+        Caption::StartedPreVote { node, term } => {
             phrase!(elections::StartedPreVote, voice, node, term)
         }
-        Sentence::Voted {
+        Caption::Voted {
             node,
             candidate,
             term,
             ..
         } => phrase!(elections::Voted, voice, node, candidate, term),
-        Sentence::GotVote {
+        Caption::GotVote {
             node,
             votes: Some(votes),
             under_way,
             ..
         } => got_votes(voice, node, votes, under_way),
-        Sentence::GotVote { node, from, .. } => {
+        Caption::GotVote { node, from, .. } => {
             phrase!(elections::GotVote, voice, node, voter = from)
         }
-        Sentence::RejectedVote {
+        Caption::RejectedVote {
             node,
             candidate,
             term,
             reason,
         } => refused(voice, [node, candidate], term, reason),
-        Sentence::Elected { node, term } => phrase!(elections::Elected, voice, node, term),
-        Sentence::LostQuorum { node } => elections::lost_quorum(voice, node),
-        Sentence::SteppedDown {
+        Caption::Elected { node, term } => phrase!(elections::Elected, voice, node, term),
+        Caption::LostQuorum { node } => elections::lost_quorum(voice, node),
+        Caption::SteppedDown {
             node,
             led,
             term,

@@ -1,7 +1,7 @@
 //! With several keys, a value alone would not tell what is written. A sentence then says “x = 5”. A book keeps its plain title, and
 //! gets its shelf only where a client asks for it.
 
-use glassraft_explanation::narration::{Sentence, Situation, Subject, recent_keys};
+use glassraft_explanation::narration::{Caption, Situation, Subject, recent_keys};
 use glassraft_reasons::{is_book, value_with_key};
 use glassraft_run::{Frame, RaftStep};
 
@@ -62,14 +62,14 @@ fn with_keys(mut phrase: Phrase, subjects: &[Subject], name: fn(&str, &str) -> S
 }
 
 /// Adds the key to the value of the write that one of the narrator's sentences is about.
-pub fn sentence(phrase: Phrase, about: &Sentence) -> Phrase {
+pub fn sentence(phrase: Phrase, about: &Caption) -> Phrase {
     match about {
-        Sentence::Requested { subject, .. } => introduced(phrase, subject),
-        Sentence::Proposed { subject, .. }
-        | Sentence::Persisted { subject, .. }
-        | Sentence::TruncatedLog { subject, .. }
-        | Sentence::Committed { subject, .. }
-        | Sentence::Applied { subject, .. } => writes(phrase, std::slice::from_ref(subject)),
+        Caption::Requested { subject, .. } => introduced(phrase, subject),
+        Caption::Proposed { subject, .. }
+        | Caption::Persisted { subject, .. }
+        | Caption::TruncatedLog { subject, .. }
+        | Caption::Committed { subject, .. }
+        | Caption::Applied { subject, .. } => writes(phrase, std::slice::from_ref(subject)),
         _ => phrase,
     }
 }

@@ -1,15 +1,15 @@
 //! Sentences about the way of an entry, from the leader's log to all catalogs.
 
 use glassraft_base::NodeId;
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 
 use crate::cluster::kubernetes;
 use crate::shared::names::entry;
 use crate::texts::{Phrase, Voice, list, log, phrase};
 
-pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
-    match *sentence {
-        Sentence::Proposed {
+pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
+    match *caption {
+        Caption::Proposed {
             node,
             ref subject,
             is_alone,
@@ -18,7 +18,7 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             &Subject::Empty(term) => phrase!(log::BeganTerm, voice, node, term),
             _ => phrase!(log::Added, voice, node, entry = entry(voice, subject)),
         },
-        Sentence::Persisted {
+        Caption::Persisted {
             node,
             ref subject,
             copies,
@@ -46,16 +46,16 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
                 None => phrase!(log::Stored, voice, node, entry),
             }
         }
-        Sentence::TruncatedLog { node, ref subject } => {
+        Caption::TruncatedLog { node, ref subject } => {
             phrase!(log::Truncated, voice, node, entry = entry(voice, subject))
         }
-        Sentence::Committed {
+        Caption::Committed {
             node,
             ref subject,
             with,
             ref by,
         } => committed(voice, node, subject, with, by),
-        Sentence::Applied {
+        Caption::Applied {
             node,
             ref subject,
             hears,
@@ -71,12 +71,12 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             ),
             _ => phrase!(log::Applied, voice, node, entry = entry(voice, subject)),
         },
-        Sentence::Conflict { node, ref object } => kubernetes::conflict(node, object),
-        Sentence::CaughtUp { node } => log::caught_up(voice, node),
-        Sentence::CompactedLog { node, first, .. } => {
+        Caption::Conflict { node, ref object } => kubernetes::conflict(node, object),
+        Caption::CaughtUp { node } => log::caught_up(voice, node),
+        Caption::CompactedLog { node, first, .. } => {
             phrase!(log::Compacted, voice, node, first)
         }
-        Sentence::RestoredSnapshot {
+        Caption::RestoredSnapshot {
             node,
             own,
             is_needed,

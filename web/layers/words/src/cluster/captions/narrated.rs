@@ -1,6 +1,6 @@
 //! The narrator's sentences in the terms of each system.
 
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_world::SystemKind;
 
 use crate::cluster::captions::{paper, sentences};
@@ -8,14 +8,14 @@ use crate::cluster::programs::program;
 use crate::cluster::systems;
 use crate::texts::{Phrase, Voice};
 
-pub fn sentence(voice: Voice, system: SystemKind, sentence: &Sentence) -> Phrase {
+pub fn sentence(voice: Voice, system: SystemKind, caption: &Caption) -> Phrase {
     let own = match system {
         SystemKind::Etcd => None,
-        SystemKind::Raft => paper::sentence(sentence),
+        SystemKind::Raft => paper::sentence(caption),
         SystemKind::Maelstrom => {
-            program::sentence(sentence).or_else(|| systems::sentence(system, sentence))
+            program::sentence(caption).or_else(|| systems::sentence(system, caption))
         }
-        _ => systems::sentence(system, sentence),
+        _ => systems::sentence(system, caption),
     };
-    own.unwrap_or_else(|| sentences::sentence(voice, sentence))
+    own.unwrap_or_else(|| sentences::sentence(voice, caption))
 }

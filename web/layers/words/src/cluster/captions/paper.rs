@@ -1,7 +1,7 @@
 //! Sentences about the paper's Raft, where they differ from those about etcd.
 
 use glassraft_base::{Configuration, HaltReason, NodeId, Role};
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_raft::Settings;
 use glassraft_world::orders::{Deferral, Order, Request, Setting};
 use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
@@ -17,35 +17,35 @@ use crate::texts::{
 const VOICE: Voice = Voice::Technical;
 
 /// The words for a sentence in the paper's Raft; `None` if those for etcd are true of it too.
-pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
-    match sentence {
-        Sentence::Halted {
+pub(crate) fn sentence(caption: &Caption) -> Option<Phrase> {
+    match caption {
+        Caption::Halted {
             node,
             reason: HaltReason::LogLost,
         } => Some(rule_changes::halts(*node)),
-        Sentence::MembershipChanged {
+        Caption::MembershipChanged {
             node,
             configuration: used,
         } => Some(configuration(*node, used)),
         // The snapshot may also be the leader's.
-        Sentence::CompactedLog {
+        Caption::CompactedLog {
             node,
             snapshot,
             first,
         } => Some(phrase!(raft_rules::Compacts, node, index = snapshot, first)),
-        Sentence::MessageSent { packet, to } => {
+        Caption::MessageSent { packet, to } => {
             let from = packet.from;
             let to = list(to.iter().copied());
             let message = message(packet)?;
             Some(phrase!(events::Sent, from, to, message))
         }
-        Sentence::Routine(EventKind::Delivered { packet, .. }) => {
+        Caption::Routine(EventKind::Delivered { packet, .. }) => {
             let from = packet.from;
             let to = packet.to;
             let message = message(packet)?;
             Some(phrase!(events::Received, from, to, message))
         }
-        Sentence::Routine(EventKind::Node {
+        Caption::Routine(EventKind::Node {
             node,
             event:
                 NodeEvent::Became {
@@ -55,10 +55,10 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                 },
         }) => Some(phrase!(rule_changes::Leads, node, term)),
         // The sentences for etcd do not fit here, because they assume that a node keeps its catalog on disk.
-        Sentence::ClusterStarted { .. }
-        | Sentence::Quiet(_)
-        | Sentence::Crashed { .. }
-        | Sentence::Restarted { .. } => systems::sentence(SystemKind::Raft, sentence),
+        Caption::ClusterStarted { .. }
+        | Caption::Quiet(_)
+        | Caption::Crashed { .. }
+        | Caption::Restarted { .. } => systems::sentence(SystemKind::Raft, caption),
         _ => None,
     }
 }

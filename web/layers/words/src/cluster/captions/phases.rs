@@ -58,7 +58,7 @@ pub fn caption(
         Content::Patience(wait_us) => failure_detection(system, *wait_us),
         Content::Milestone(node, reached) => milestones::sentence(*node, *reached),
 
-        Content::Stop | Content::Sentence | Content::Rest(_) => return None,
+        Content::Stop | Content::Caption | Content::Rest(_) => return None,
     })
 }
 

@@ -1,7 +1,7 @@
 //! Which message of `web/texts/` tells an event.
 
 use glassraft_base::{Configuration, HaltReason, NodeId};
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 
 use crate::cluster::captions::{actions, clients, elections, events, log, situation};
 use crate::cluster::programs::workloads;
@@ -9,41 +9,41 @@ use crate::cluster::systems;
 use crate::cluster::views::message;
 use crate::texts::{Argument, Phrase, Voice, list, phrase, sentences};
 
-pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
-    match sentence {
-        Sentence::StartedElection { .. }
-        | Sentence::StartedPreVote { .. }
-        | Sentence::Voted { .. }
-        | Sentence::GotVote { .. }
-        | Sentence::RejectedVote { .. }
-        | Sentence::Elected { .. }
-        | Sentence::LostQuorum { .. }
-        | Sentence::SteppedDown { .. } => elections::sentence(voice, sentence),
-        Sentence::Proposed { .. }
-        | Sentence::Persisted { .. }
-        | Sentence::TruncatedLog { .. }
-        | Sentence::Committed { .. }
-        | Sentence::Applied { .. }
-        | Sentence::Conflict { .. }
-        | Sentence::CaughtUp { .. }
-        | Sentence::CompactedLog { .. }
-        | Sentence::RestoredSnapshot { .. } => log::sentence(voice, sentence),
-        Sentence::Requested { .. }
-        | Sentence::Responded { .. }
-        | Sentence::RequestFailed { .. }
-        | Sentence::LeaseExpired { .. }
-        | Sentence::StartedKeepAlive { .. }
-        | Sentence::StartedWatch { .. }
-        | Sentence::ReceivedWatchEvents { .. }
-        | Sentence::StreamBroke { .. }
-        | Sentence::StreamEnded { .. } => clients::sentence(voice, sentence),
-        Sentence::ClusterStarted { nodes } => sentences::cluster_started(voice, *nodes),
-        Sentence::Crashed {
+pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
+    match caption {
+        Caption::StartedElection { .. }
+        | Caption::StartedPreVote { .. }
+        | Caption::Voted { .. }
+        | Caption::GotVote { .. }
+        | Caption::RejectedVote { .. }
+        | Caption::Elected { .. }
+        | Caption::LostQuorum { .. }
+        | Caption::SteppedDown { .. } => elections::sentence(voice, caption),
+        Caption::Proposed { .. }
+        | Caption::Persisted { .. }
+        | Caption::TruncatedLog { .. }
+        | Caption::Committed { .. }
+        | Caption::Applied { .. }
+        | Caption::Conflict { .. }
+        | Caption::CaughtUp { .. }
+        | Caption::CompactedLog { .. }
+        | Caption::RestoredSnapshot { .. } => log::sentence(voice, caption),
+        Caption::Requested { .. }
+        | Caption::Responded { .. }
+        | Caption::RequestFailed { .. }
+        | Caption::LeaseExpired { .. }
+        | Caption::StartedKeepAlive { .. }
+        | Caption::StartedWatch { .. }
+        | Caption::ReceivedWatchEvents { .. }
+        | Caption::StreamBroke { .. }
+        | Caption::StreamEnded { .. } => clients::sentence(voice, caption),
+        Caption::ClusterStarted { nodes } => sentences::cluster_started(voice, *nodes),
+        Caption::Crashed {
             node,
             led,
             lost_entries: 0,
         } => phrase!(sentences::Crashed, voice, node = *node, led = *led),
-        Sentence::Crashed {
+        Caption::Crashed {
             node,
             led,
             lost_entries,
@@ -54,8 +54,8 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             entries = *lost_entries,
             led = *led
         ),
-        Sentence::Restarted { node, last: 0, .. } => sentences::restarted_empty(voice, *node),
-        Sentence::Restarted {
+        Caption::Restarted { node, last: 0, .. } => sentences::restarted_empty(voice, *node),
+        Caption::Restarted {
             node, has_catalog, ..
         } => phrase!(
             sentences::Restarted,
@@ -63,16 +63,16 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             node = *node,
             has_catalog = *has_catalog
         ),
-        Sentence::Halted { node, reason } => match reason {
+        Caption::Halted { node, reason } => match reason {
             HaltReason::Removed => sentences::removed(voice, *node),
             HaltReason::DiskFull => sentences::disk_full(voice, *node),
             HaltReason::LogLost => sentences::log_lost(voice, *node),
         },
-        Sentence::MembershipChanged {
+        Caption::MembershipChanged {
             node,
             configuration,
         } => configured(voice, *node, configuration),
-        Sentence::MessageLost {
+        Caption::MessageLost {
             from,
             to,
             kind,
@@ -89,13 +89,13 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
                 reason
             )
         }
-        Sentence::Acted { action } => actions::acted(voice, action),
-        Sentence::Quiet(of) => situation::quiet(voice, of),
-        Sentence::MessageSent { packet, to } => events::sent(voice, packet, to),
-        Sentence::Routine(event) => events::routine(voice, event),
-        Sentence::Logged { node, line } => systems::logged(*node, line),
-        Sentence::StaleReply { node, stale } => workloads::stale(*node, stale),
-        Sentence::Program { node, event } => systems::program(*node, event),
+        Caption::Acted { action } => actions::acted(voice, action),
+        Caption::Quiet(of) => situation::quiet(voice, of),
+        Caption::MessageSent { packet, to } => events::sent(voice, packet, to),
+        Caption::Routine(event) => events::routine(voice, event),
+        Caption::Logged { node, line } => systems::logged(*node, line),
+        Caption::StaleReply { node, stale } => workloads::stale(*node, stale),
+        Caption::Program { node, event } => systems::program(*node, event),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Sentences about the state of the cluster as a whole.
 
 use glassraft_base::NodeId;
-use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_explanation::narration::{Caption, Situation};
 use glassraft_world::{Action, SystemKind};
 
 use crate::cluster::captions::servers;
@@ -41,27 +41,27 @@ pub(crate) fn quiet(voice: Voice, situation: &Situation) -> Phrase {
 /// What a sentence leaves open about the rest of the cluster. `has_pre_vote` is whether nodes ask before an election.
 pub fn after(
     system: SystemKind,
-    sentence: &Sentence,
+    caption: &Caption,
     situation: &Situation,
     has_pre_vote: bool,
 ) -> Option<Phrase> {
-    let about = match sentence {
-        Sentence::SteppedDown {
+    let about = match caption {
+        Caption::SteppedDown {
             was_followed: true, ..
         } if system == SystemKind::Etcd && !has_pre_vote => {
             return Some(elections::pre_vote_prevents());
         }
         // A node that leads right after the crash has only just been elected, so it is no fault that few have heard from it.
-        Sentence::Crashed { led: true, .. } if matches!(situation, Situation::Unheard { .. }) => {
+        Caption::Crashed { led: true, .. } if matches!(situation, Situation::Unheard { .. }) => {
             return None;
         }
-        Sentence::Crashed { node, .. } | Sentence::Halted { node, .. } => Some(*node),
-        Sentence::Acted { action } => match &**action {
+        Caption::Crashed { node, .. } | Caption::Halted { node, .. } => Some(*node),
+        Caption::Acted { action } => match &**action {
             Action::Pause { node } => Some(*node),
             Action::Partition { .. } | Action::Heal => None,
             _ => return None,
         },
-        Sentence::SteppedDown { .. } | Sentence::LostQuorum { .. }
+        Caption::SteppedDown { .. } | Caption::LostQuorum { .. }
             if matches!(situation, Situation::NoMajority { .. }) =>
         {
             None

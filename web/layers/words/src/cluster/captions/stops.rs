@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use glassraft_base::etcd_api::lock_name;
 use glassraft_base::{NodeId, Role};
-use glassraft_explanation::narration::{Sentence, Subject, Tally};
+use glassraft_explanation::narration::{Caption, Subject, Tally};
 use glassraft_explanation::stop::{
     Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
 };
@@ -48,7 +48,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
     };
     match highlight {
         Highlight::Narrated(
-            Sentence::Program {
+            Caption::Program {
                 node: at,
                 event: ProgramEvent::Printed(output),
             },
@@ -57,14 +57,14 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             systems::client_cannot_tell(*at)
         }
         // Only the catalog tells whether a key belongs to a lock. The voice that explains etcd as a library does not speak of queues.
-        Highlight::Narrated(Sentence::StartedWatch { key, from: 1.., .. }, _)
+        Highlight::Narrated(Caption::StartedWatch { key, from: 1.., .. }, _)
             if voice == Voice::Technical
                 && stop.is.has_lock(key).is_some()
                 && let Some(lock) = lock_name(key) =>
         {
             phrase!(clients::Queues, node, lock = names::key(lock))
         }
-        Highlight::Narrated(said @ Sentence::Crashed { node: crashed, .. }, _)
+        Highlight::Narrated(said @ Caption::Crashed { node: crashed, .. }, _)
             if *crashed == node
                 && setup.system.has_raft_log()
                 && let Some(votes) = votes_at_crash(stop) =>
@@ -81,7 +81,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         }
         Highlight::Milestone(at, reached) => milestones::sentence(*at, *reached),
         Highlight::Asked(subject) => {
-            let asked = Sentence::Requested {
+            let asked = Caption::Requested {
                 node,
                 subject: subject.clone(),
                 down: stop.is.role().is_none(),
@@ -107,7 +107,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             .map(|step| rules::plain_sentence(step, setup))
             .unwrap_or_default(),
         Highlight::Actions(taken) => actions::several(taken, stop.nodes, |action| {
-            sentence(voice, setup.system, &Sentence::Acted { action })
+            sentence(voice, setup.system, &Caption::Acted { action })
         }),
         Highlight::Forwarded(leader) => phrase!(stops::Forwards, node, leader),
         Highlight::Redirected(leader) => phrase!(stops::Redirects, node, leader),

@@ -1,6 +1,6 @@
 //! The table of all marks.
 
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_world::SystemKind;
 
 use crate::model::{Item, ManualPage};
@@ -218,7 +218,7 @@ impl Mark {
     pub fn holds_in(self, system: SystemKind) -> bool {
         match self.scope() {
             Scope::Any => true,
-            Scope::WithRoles => Picture::Roles.can_show(system),
+            Scope::WithRoles => ViewKind::Roles.can_show(system),
             Scope::Etcd => system == SystemKind::Etcd,
             Scope::Consul => system == SystemKind::Consul,
             Scope::EtcdOrConsul => matches!(system, SystemKind::Etcd | SystemKind::Consul),

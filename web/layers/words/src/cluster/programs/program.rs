@@ -1,7 +1,7 @@
 //! What is known of a student's program: only what it says.
 
 use glassraft_base::Role;
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::{EventKind, NodeEvent};
 
@@ -10,15 +10,15 @@ use crate::shared::names::{code, named};
 use crate::texts::{Argument, Phrase, events, list, phrase, program};
 
 /// Says that a message is sent or received, and names it by the type that the program has given it.
-pub fn message_event(sentence: &Sentence, kind: &str) -> Option<Phrase> {
+pub fn message_event(caption: &Caption, kind: &str) -> Option<Phrase> {
     let message = code(kind);
-    match sentence {
-        Sentence::MessageSent { packet, to } => {
+    match caption {
+        Caption::MessageSent { packet, to } => {
             let from = packet.from;
             let to = list(to.iter().copied());
             Some(phrase!(events::Sent, from, to, message))
         }
-        Sentence::Routine(EventKind::Delivered { packet, .. }) => {
+        Caption::Routine(EventKind::Delivered { packet, .. }) => {
             let from = packet.from;
             let to = packet.to;
             Some(phrase!(events::Received, from, to, message))
@@ -28,18 +28,18 @@ pub fn message_event(sentence: &Sentence, kind: &str) -> Option<Phrase> {
 }
 
 /// A sentence about an event, where that differs from other systems.
-pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
-    Some(match sentence {
-        Sentence::Elected { node, term } => phrase!(program::Leads, node, term),
-        Sentence::SteppedDown { node, term, .. } => phrase!(program::Follows, node, term),
-        Sentence::StartedElection { node, term, .. } => phrase!(program::IsCandidate, node, term),
-        Sentence::Proposed { node, subject, .. } => {
+pub(crate) fn sentence(caption: &Caption) -> Option<Phrase> {
+    Some(match caption {
+        Caption::Elected { node, term } => phrase!(program::Leads, node, term),
+        Caption::SteppedDown { node, term, .. } => phrase!(program::Follows, node, term),
+        Caption::StartedElection { node, term, .. } => phrase!(program::IsCandidate, node, term),
+        Caption::Proposed { node, subject, .. } => {
             phrase!(program::Adds, node, entry = named(subject))
         }
-        Sentence::TruncatedLog { node, subject } => {
+        Caption::TruncatedLog { node, subject } => {
             phrase!(program::Drops, node, entry = named(subject))
         }
-        Sentence::Persisted {
+        Caption::Persisted {
             node,
             subject,
             copies,
@@ -58,16 +58,16 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                 )
             }
         }
-        Sentence::Committed {
+        Caption::Committed {
             node,
             subject: Subject::Empty(_),
             ..
         } => program::commits_more(*node),
-        Sentence::Committed { node, subject, .. } => {
+        Caption::Committed { node, subject, .. } => {
             phrase!(program::Commits, node, entry = named(subject))
         }
-        Sentence::Restarted { node, .. } => program::restarted(*node),
-        Sentence::MessageLost {
+        Caption::Restarted { node, .. } => program::restarted(*node),
+        Caption::MessageLost {
             from, to, reason, ..
         } => phrase!(
             program::MessageLost,
@@ -75,7 +75,7 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
             to,
             reason = Argument::Choice(reason.name())
         ),
-        Sentence::Logged { node, line } => {
+        Caption::Logged { node, line } => {
             let stray = MessageLine::without_receiver(line)?;
             let receiver = code(&stray.dest.unwrap_or_default());
             phrase!(
@@ -85,7 +85,7 @@ pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
                 receiver
             )
         }
-        Sentence::Routine(EventKind::Node { node, event }) => match event {
+        Caption::Routine(EventKind::Node { node, event }) => match event {
             NodeEvent::Became {
                 role: Role::Follower,
                 term,

@@ -1,7 +1,7 @@
 //! Lessons about a table, as Markdown in the user's language: an example on real nodes, and the questions for a class.
 
-use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
-use glassraft_lessons::scene::{self, Beat};
+use glassraft_lessons::lesson::writer::{LessonWriter, OfferedAnswer, manual_start};
+use glassraft_lessons::lesson::{self, Beat};
 use glassraft_logs::Example;
 
 use crate::model::{Answered, Asked, TableTopic};
@@ -20,7 +20,7 @@ const MAX_TOLD_ELECTIONS: usize = 5;
 
 /// The lesson in which real nodes play the example for a question.
 pub fn example_lesson(answered: &Answered, asked: Asked, example: &Example) -> String {
-    let story = scene::Story::of(example);
+    let story = lesson::ExampleScript::of(example);
     let title = title(answered, asked).text();
     story.lesson(&title, "", |beat| caption(answered, beat, asked, example))
 }
@@ -33,7 +33,7 @@ pub fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String {
         .into_iter()
         .find_map(|asked| {
             let example = answered.example(asked)?;
-            let story = scene::Story::of(&example);
+            let story = lesson::ExampleScript::of(&example);
             (story.beats().len() <= MAX_PROOF_STEPS).then_some((story, asked, example))
         });
     // The class tells lessons apart by their titles, so each table has its own.

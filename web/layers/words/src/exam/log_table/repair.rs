@@ -1,7 +1,7 @@
 //! How the leader of a table repairs its followers, in words and as a lesson.
 
-use glassraft_lessons::scene::Repair;
-use glassraft_lessons::scene::writer::LessonWriter;
+use glassraft_lessons::lesson::Repair;
+use glassraft_lessons::lesson::writer::LessonWriter;
 use glassraft_lessons::what_if::{RepairKind, Repaired};
 
 use crate::model::Answered;

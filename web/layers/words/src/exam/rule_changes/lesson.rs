@@ -1,8 +1,8 @@
 //! A change as Markdown in the user's language: its run as a lesson, a question for a class, and a task.
 
 use glassraft_console::notation;
-use glassraft_lessons::harm::{Harm, Script, has_task};
-use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
+use glassraft_lessons::harm::{ChangeVerdict, Script, has_task};
+use glassraft_lessons::lesson::writer::{LessonWriter, OfferedAnswer};
 use glassraft_logs::Table;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::orders::RuleChange;
@@ -45,7 +45,7 @@ pub fn harm_lesson(change: RuleChange) -> Option<String> {
 
 /// The lesson that shows the harm of a change after asking the class for its verdict.
 pub fn vote_lesson(change: RuleChange) -> String {
-    let harm = Harm::of(change);
+    let harm = ChangeVerdict::of(change);
     let mistake = change.into();
     let result = qualified_verdict(change);
     let takeaway = plan::change(description(mistake)).then(result).text();
@@ -72,7 +72,7 @@ pub fn vote_lesson(change: RuleChange) -> String {
         reason: None,
     }));
     lesson.text(&qualified_verdict(change).text());
-    if let Harm::Safety(promise) = harm {
+    if let ChangeVerdict::Safety(promise) = harm {
         lesson.text(&rule_changes::demands(promises::statement(promise)).text());
     }
     if let Some(story) = &harmful {
@@ -88,7 +88,7 @@ fn offered_kinds(change: RuleChange) -> [&'static str; 4] {
     let mut kinds = KINDS;
     let right = KINDS
         .iter()
-        .position(|offered| *offered == kind(Harm::of(change)));
+        .position(|offered| *offered == kind(ChangeVerdict::of(change)));
     kinds.rotate_left(right.unwrap_or(0));
     kinds.rotate_right(change as usize % KINDS.len());
     kinds
@@ -104,8 +104,8 @@ pub fn harm_task(change: RuleChange) -> Option<String> {
     let uses = |command: &str| lines.iter().any(|line| line.starts_with(command));
     let needed = PERMITS.iter().filter(|(command, _)| uses(command));
     let allowed = Vec::from_iter(needed.map(|(_, means)| *means)).join(" ");
-    let (mut task, text, goal, condition) = match Harm::of(change) {
-        Harm::Safety(_) => (
+    let (mut task, text, goal, condition) = match ChangeVerdict::of(change) {
+        ChangeVerdict::Safety(_) => (
             begin(
                 change,
                 "manual on",
@@ -115,7 +115,7 @@ pub fn harm_task(change: RuleChange) -> Option<String> {
             rule_changes::goal_safety(),
             "a property is violated",
         ),
-        Harm::Progress => {
+        ChangeVerdict::Progress => {
             let unused = HINDRANCES.into_iter().filter(|fault| !uses(fault));
             let forbidden = Vec::from_iter(unused).join(" ");
             (
@@ -174,7 +174,7 @@ fn add_steps(lesson: &mut LessonWriter, change: RuleChange, story: &HarmStory) {
     let [changed, correct] = &story.outcomes;
     let script = runs.script.steps();
     let heading = label(change.into());
-    let is_unsafe = matches!(Harm::of(change), Harm::Safety(_));
+    let is_unsafe = matches!(ChangeVerdict::of(change), ChangeVerdict::Safety(_));
     for (index, played) in runs.changed.steps().iter().enumerate() {
         let logs = expect_logs(&played.frame);
         let caption = &story.panels[index + 1].caption;

@@ -1,6 +1,6 @@
 //! The changes of the paper's Raft under the headings of their rules, narrowed down by a filter.
 
-use glassraft_lessons::harm::Harm;
+use glassraft_lessons::harm::ChangeVerdict;
 use glassraft_world::orders::{PaperRule, RuleChange};
 use glassraft_world::promises::Promise;
 
@@ -40,8 +40,9 @@ fn heading(change: RuleChange) -> &'static str {
 
 fn searched_text(change: RuleChange) -> String {
     let mistake = change.into();
-    let harm = Harm::of(change);
-    let symptom = (harm == Harm::Safety(Promise::ElectionSafety)).then(explore::two_leaders);
+    let harm = ChangeVerdict::of(change);
+    let symptom =
+        (harm == ChangeVerdict::Safety(Promise::ElectionSafety)).then(explore::two_leaders);
     [
         heading(change),
         change.name(),

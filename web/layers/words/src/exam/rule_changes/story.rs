@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use glassraft_base::markers::RETRY;
 use glassraft_base::{NodeId, Role};
-use glassraft_explanation::narration::Sentence;
-use glassraft_lessons::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
+use glassraft_explanation::narration::Caption;
+use glassraft_lessons::harm::{ChangeVerdict, Comparison, PlayedScript, Script, ScriptStep};
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::orders::{Order, RuleChange};
 use glassraft_world::{
@@ -119,11 +119,11 @@ fn outcome(runs: &Comparison, side: usize, change: RuleChange) -> Outcome {
         (_, Some(_)) => None,
         (_, None) => Some(correct_rule(change).to_owned()),
     };
-    let ending = match Harm::of(change) {
-        Harm::Safety(_) if played.observer().violations() == 0 => {
+    let ending = match ChangeVerdict::of(change) {
+        ChangeVerdict::Safety(_) if played.observer().violations() == 0 => {
             rule_changes::not_violated().into()
         }
-        Harm::Safety(promise) => {
+        ChangeVerdict::Safety(promise) => {
             rule_changes::violated(Piece::Strong(promises::name(promise).to_owned()))
                 .then(damage(promise).unwrap_or_default())
         }
@@ -301,7 +301,7 @@ impl Told<'_> {
                 crate::sentence(
                     Voice::Technical,
                     SystemKind::Raft,
-                    &Sentence::Acted { action },
+                    &Caption::Acted { action },
                 )
             }
         })

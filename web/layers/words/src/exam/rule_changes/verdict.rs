@@ -1,7 +1,7 @@
 //! What a mistake is called, which rule it is about, and what it does.
 
 use glassraft_base::{BrokenRule, Wording};
-use glassraft_lessons::harm::{self, Harm, Script, Searched};
+use glassraft_lessons::harm::{self, ChangeVerdict, Script, Searched};
 use glassraft_world::SystemKind;
 use glassraft_world::orders::{PaperRule, RuleChange};
 use glassraft_world::promises::Promise;
@@ -69,18 +69,18 @@ pub fn client_rule(mistake: Mistake) -> &'static str {
 }
 
 /// The variant of a message for a kind of harm.
-pub(super) fn kind(harm: Harm) -> &'static str {
+pub(super) fn kind(harm: ChangeVerdict) -> &'static str {
     match harm {
-        Harm::Safety(_) => "safety",
-        Harm::Progress => "progress",
-        Harm::Time => "time",
+        ChangeVerdict::Safety(_) => "safety",
+        ChangeVerdict::Progress => "progress",
+        ChangeVerdict::Time => "time",
         _ => "none",
     }
 }
 
-pub fn verdict(harm: Harm) -> Phrase {
+pub fn verdict(harm: ChangeVerdict) -> Phrase {
     let property = match harm {
-        Harm::Safety(promise) => promises::name(promise),
+        ChangeVerdict::Safety(promise) => promises::name(promise),
         _ => "",
     };
     phrase!(
@@ -124,7 +124,7 @@ fn paragraph(sentences: &[Wording]) -> Option<Phrase> {
 pub(super) fn qualified_verdict(change: RuleChange) -> Phrase {
     conditions(change.into())
         .into_iter()
-        .fold(verdict(Harm::of(change)), Phrase::then)
+        .fold(verdict(ChangeVerdict::of(change)), Phrase::then)
 }
 
 pub fn size(script: &Script) -> Phrase {

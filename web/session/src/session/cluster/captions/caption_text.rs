@@ -1,6 +1,6 @@
 //! The words of the caption about the run.
 
-use glassraft_explanation::narration::{Sentence, Situation, writes_need_keys};
+use glassraft_explanation::narration::{Caption, Situation, writes_need_keys};
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::quorum::{has_pre_vote, has_quorum};
 use glassraft_explanation::stop::Highlight;
@@ -128,13 +128,13 @@ impl View {
         let consequence = words::after(system, cause, situation, has_pre_vote)
             .map(|phrase| keyed(phrase, situation));
         // What follows is often the answer.
-        let is_asked = matches!(&self.throttled.lesson, Some(scene) if scene.waits_for_answer());
+        let is_asked = matches!(&self.throttled.lesson, Some(lesson) if lesson.waits_for_answer());
         let whole = match consequence {
             Some(after) if !is_asked => sentence.then(after),
             _ => sentence,
         };
         Some(match cause {
-            Sentence::Quiet(quiet) => keyed(whole, quiet),
+            Caption::Quiet(quiet) => keyed(whole, quiet),
             _ => whole,
         })
     }

@@ -6,9 +6,9 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_explanation::stop::{Highlight, Stop};
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::RaftStep;
 
 use crate::session::view::View;
@@ -64,7 +64,7 @@ impl View {
 
     /// The sentence about the present step in the Logs view, or else about the present stop.
     pub fn rule_caption(&self) -> Option<Phrase> {
-        let is_worded = self.picture == Picture::Logs && self.stop().is_none_or(is_told_by_step);
+        let is_worded = self.picture == ViewKind::Logs && self.stop().is_none_or(is_told_by_step);
         if !is_worded {
             return self.stop_caption();
         }
@@ -100,14 +100,14 @@ impl View {
         let caption = throttled.caption.as_deref();
         let has_just_ended = step.events.end == throttled.frame.events && step.at == throttled.now;
         let is_overtaken = caption.is_some_and(|caption| {
-            caption.events > step.events.end || matches!(caption.sentence, Sentence::Quiet(_))
+            caption.events > step.events.end || matches!(caption.sentence, Caption::Quiet(_))
         });
         (has_just_ended || !is_overtaken || self.stop().is_some()).then_some(step)
     }
 
     /// Whether a lesson's question awaits its answer. The rule that has decided the latest step is often that answer, or leads straight to it.
     pub fn is_question_open(&self) -> bool {
-        matches!(&self.throttled.lesson, Some(scene) if scene.waits_for_answer())
+        matches!(&self.throttled.lesson, Some(lesson) if lesson.waits_for_answer())
     }
 }
 

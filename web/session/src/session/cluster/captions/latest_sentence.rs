@@ -1,7 +1,7 @@
 //! The narrator's latest sentence, which is the caption of a paused moment between two stops.
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_world::{Action, LinkChange, ProgramEvent};
 
 /// Which of several sentences about the same instant is shown.
@@ -15,27 +15,27 @@ enum Priority {
 }
 
 impl Priority {
-    fn of(sentence: &Sentence) -> Self {
-        match sentence {
-            Sentence::Persisted { .. }
-            | Sentence::Voted { .. }
-            | Sentence::MessageLost { .. }
-            | Sentence::Quiet(_) => Self::Low,
+    fn of(caption: &Caption) -> Self {
+        match caption {
+            Caption::Persisted { .. }
+            | Caption::Voted { .. }
+            | Caption::MessageLost { .. }
+            | Caption::Quiet(_) => Self::Low,
             // What follows matters more than how fast the network and the disks are, or than the order for it.
-            Sentence::Acted { action } if is_setting(action) => Self::Normal,
-            Sentence::Elected { .. }
-            | Sentence::Committed { .. }
-            | Sentence::LostQuorum { .. }
-            | Sentence::Halted { .. }
-            | Sentence::MembershipChanged { .. }
-            | Sentence::RestoredSnapshot { own: false, .. }
-            | Sentence::Acted { .. }
-            | Sentence::Crashed { .. }
-            | Sentence::Restarted { .. }
-            | Sentence::TruncatedLog { .. }
-            | Sentence::CaughtUp { .. }
-            | Sentence::StreamBroke { .. }
-            | Sentence::StreamEnded { .. } => Self::High,
+            Caption::Acted { action } if is_setting(action) => Self::Normal,
+            Caption::Elected { .. }
+            | Caption::Committed { .. }
+            | Caption::LostQuorum { .. }
+            | Caption::Halted { .. }
+            | Caption::MembershipChanged { .. }
+            | Caption::RestoredSnapshot { own: false, .. }
+            | Caption::Acted { .. }
+            | Caption::Crashed { .. }
+            | Caption::Restarted { .. }
+            | Caption::TruncatedLog { .. }
+            | Caption::CaughtUp { .. }
+            | Caption::StreamBroke { .. }
+            | Caption::StreamEnded { .. } => Self::High,
             _ => Self::Normal,
         }
     }
@@ -52,28 +52,28 @@ fn is_setting(action: &Action) -> bool {
 
 /// A sentence with its moment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Caption {
-    pub sentence: Sentence,
+pub struct TimedCaption {
+    pub sentence: Caption,
     /// The virtual time of the sentence.
     pub at: Micros,
     /// The number of events at the sentence's moment. The sentence is about the last of them.
     pub events: u64,
 }
 
-impl Caption {
+impl TimedCaption {
     /// Whether the next caption of the same instant is less important: the request that fails because its node has
     /// crashed, for example. What follows from a commit is as important as the commit, and a new request is no consequence.
     pub(crate) fn outranks(&self, next: &Self) -> bool {
         self.at == next.at
             && !matches!(
                 next.sentence,
-                Sentence::Requested { .. }
-                    | Sentence::Program {
+                Caption::Requested { .. }
+                    | Caption::Program {
                         event: ProgramEvent::Typed(_),
                         ..
                     }
             )
-            && !matches!(self.sentence, Sentence::Committed { .. })
+            && !matches!(self.sentence, Caption::Committed { .. })
             && Priority::of(&self.sentence) > Priority::of(&next.sentence)
     }
 }

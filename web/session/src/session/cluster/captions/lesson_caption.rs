@@ -1,6 +1,6 @@
 //! What a lesson says about its shown pause.
 
-use glassraft_lessons::scene::{Pause, PlayedScene, Text};
+use glassraft_lessons::lesson::{Pause, PlayedLesson, Text};
 
 use crate::model::{PageView, Screen};
 use crate::session::view::View;
@@ -9,8 +9,8 @@ use crate::words::{self, Phrase};
 impl View {
     /// The heading of the lesson's current step, which states its point, unless the user has left the lesson's script.
     pub fn step_heading(&self) -> Option<Phrase> {
-        let scene = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
-        let heading = &scene.played.steps[scene.pauses[scene.current].step].heading;
+        let lesson = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
+        let heading = &lesson.played.steps[lesson.pauses[lesson.current].step].heading;
         // The sentence above a generated question is part of the question.
         let is_about_run = self.posed_question().is_none();
         is_about_run.then(|| words::video::phrase(heading))
@@ -19,8 +19,8 @@ impl View {
     /// The caption beside a lesson's panel: the heading of the step, or the first sentence that explains its answer. Between the pauses the
     /// narrator speaks instead, unless it would use terms that the lesson has yet to introduce.
     pub fn step_point(&self) -> Option<Phrase> {
-        let scene = self.throttled.lesson.as_ref()?;
-        let is_wanted = self.has_panel() && (scene.arrived || scene.is_for_beginners());
+        let lesson = self.throttled.lesson.as_ref()?;
+        let is_wanted = self.has_panel() && (lesson.arrived || lesson.is_for_beginners());
         if !is_wanted {
             return None;
         }
@@ -33,14 +33,14 @@ impl View {
 
     /// The first sentence that explains the answer to a lesson's question, while it is the caption. The panel shows the rest.
     pub fn answers_point(&self) -> Option<Text> {
-        let scene = self.throttled.lesson.as_ref()?;
-        let pause = scene.pauses[scene.current];
+        let lesson = self.throttled.lesson.as_ref()?;
+        let pause = lesson.pauses[lesson.current];
         let is_caption =
             self.has_panel() && self.step_heading().is_some() && self.why.answer().is_none();
-        if !(is_caption && pause.answered && scene.arrived) {
+        if !(is_caption && pause.answered && lesson.arrived) {
             return None;
         }
-        let question = scene.played.steps[pause.step].question.as_ref()?;
+        let question = lesson.played.steps[pause.step].question.as_ref()?;
         Some(question.reveal.text.first()?.split_first_sentence().0)
     }
 
@@ -53,19 +53,19 @@ impl View {
 
     /// What the lesson says at the pause that is shown. The projector has no panel, so this replaces the latest event.
     pub fn step_text(&self) -> Option<Phrase> {
-        let scene = self
+        let lesson = self
             .throttled
             .lesson
             .as_ref()
-            .filter(|scene| scene.arrived)?;
+            .filter(|lesson| lesson.arrived)?;
         self.step_heading()
-            .and(pause_text(&scene.played, scene.pauses[scene.current]))
+            .and(pause_text(&lesson.played, lesson.pauses[lesson.current]))
     }
 }
 
 /// The text of a step, which follows the introduction in the first one, or the explanation of its answer. `None` for a
 /// step that has only a heading.
-pub fn pause_text(lesson: &PlayedScene, pause: Pause) -> Option<Phrase> {
+pub fn pause_text(lesson: &PlayedLesson, pause: Pause) -> Option<Phrase> {
     let step = &lesson.steps[pause.step];
     let answered = if pause.answered {
         step.question.as_ref()
@@ -104,10 +104,10 @@ mod tests {
                 .filter_map(|part| Staging::of(part).unwrap())
             {
                 let store = Store::still_lesson(staging.lesson);
-                let scene = store.view().throttled.lesson.clone().unwrap();
-                for (index, pause) in scene.pauses.iter().enumerate() {
+                let lesson = store.view().throttled.lesson.clone().unwrap();
+                for (index, pause) in lesson.pauses.iter().enumerate() {
                     store.show_still_pause(index);
-                    let step = &scene.played.steps[pause.step];
+                    let step = &lesson.played.steps[pause.step];
                     let point = match &step.question {
                         Some(question) if pause.answered => &question.reveal.text[0],
                         // A vote fills the screen with its question.

@@ -1,12 +1,12 @@
 //! The narrator's sentences about recorded events.
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Narrator, Sentence, Situation, has_terms};
+use glassraft_explanation::narration::{Caption, Narrator, Situation, has_terms};
 use glassraft_explanation::outcome::is_at_rest;
 use glassraft_run::{Frame, Run};
 use glassraft_world::{EventId, SystemKind};
 
-use super::latest_sentence::Caption;
+use super::latest_sentence::TimedCaption;
 
 /// The number of events to search for the last sentence before a moment.
 const NEAR_EVENTS: u64 = 400;
@@ -20,7 +20,7 @@ pub(crate) fn narrate(
     run: &Run,
     first: u64,
     end: u64,
-    mut on_sentence: impl FnMut(EventId, Sentence),
+    mut on_sentence: impl FnMut(EventId, Caption),
 ) {
     let first = first.max(run.trace().dropped());
     if first >= end {
@@ -35,7 +35,7 @@ pub(crate) fn narrate(
         let before = frame.clone();
         frame.apply(event);
         if let Some(sentence) = narrator.narrate(event, &before, &frame)
-            && sentence.is_caption(run.trace().system_kind())
+            && sentence.is_caption(run.trace().system())
         {
             on_sentence(id, sentence);
         }
@@ -47,7 +47,7 @@ const QUIET_AFTER_US: Micros = 300_000;
 
 /// The caption of a moment: about the last event worth a sentence, or about the whole cluster if nothing
 /// has happened since.
-pub(crate) fn caption_at(run: &Run, frame: &Frame, now: Micros) -> Option<Caption> {
+pub(crate) fn caption_at(run: &Run, frame: &Frame, now: Micros) -> Option<TimedCaption> {
     let last = last_caption(run, frame.events);
     quiet_caption(frame, now, run.setup().system, last.as_ref()).or(last)
 }
@@ -57,8 +57,8 @@ pub(crate) fn quiet_caption(
     frame: &Frame,
     now: Micros,
     system: SystemKind,
-    last: Option<&Caption>,
-) -> Option<Caption> {
+    last: Option<&TimedCaption>,
+) -> Option<TimedCaption> {
     // Long ago, something happened that is worth a sentence.
     let (at, events) = last.map_or((0, frame.events), |last| (last.at, last.events));
     if now < at + QUIET_AFTER_US || !is_at_rest(system, frame) {
@@ -68,9 +68,9 @@ pub(crate) fn quiet_caption(
         // A program without terms elects no leader.
         return None;
     }
-    let sentence = Sentence::Quiet(Situation::of_system(frame, system));
+    let sentence = Caption::Quiet(Situation::of_system(frame, system));
     let is_new = last.is_none_or(|last| sentence != last.sentence);
-    is_new.then_some(Caption {
+    is_new.then_some(TimedCaption {
         sentence,
         at,
         events,
@@ -78,11 +78,11 @@ pub(crate) fn quiet_caption(
 }
 
 /// The last caption before the moment after `events` events.
-fn last_caption(run: &Run, events: u64) -> Option<Caption> {
+fn last_caption(run: &Run, events: u64) -> Option<TimedCaption> {
     let search = |count: u64| {
-        let mut last = None::<Caption>;
+        let mut last = None::<TimedCaption>;
         narrate(run, events.saturating_sub(count), events, |id, sentence| {
-            let next = Caption {
+            let next = TimedCaption {
                 sentence,
                 at: run.trace().get(id).map_or(0, |event| event.at),
                 events: id.0 + 1,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::roles::Transition;
 use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
@@ -78,7 +78,7 @@ impl Insight {
                 .picture()
                 .caption
                 .as_ref()
-                .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
+                .filter(|shown| !matches!(shown.sentence, Caption::Quiet(_)))?;
             around(EventId(caption.events.checked_sub(1)?))
         };
         let outcome = if stop.is_none() {

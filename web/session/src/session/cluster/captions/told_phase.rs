@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_explanation::narration::{Caption, Situation};
 use glassraft_explanation::quorum::{has_pre_vote, has_quorum};
 use glassraft_explanation::stop::{Highlight, Stop};
 use glassraft_explanation::story::{Content, Phase};
@@ -20,7 +20,7 @@ pub struct ToldPhase {
     /// The stop of the phase's event.
     pub stop: Option<Rc<Stop>>,
     /// The narrator's sentence, if that is the caption.
-    pub sentence: Option<Sentence>,
+    pub sentence: Option<Caption>,
     /// The state of the cluster at the beginning of the phase.
     frame: Frame,
 }
@@ -34,8 +34,8 @@ impl ToldPhase {
         };
         let mut sentence = None;
         match (&phase.content, &stop) {
-            (Content::Rest(situation), _) => sentence = Some(Sentence::Quiet(situation.clone())),
-            (Content::Sentence, Some(around)) => {
+            (Content::Rest(situation), _) => sentence = Some(Caption::Quiet(situation.clone())),
+            (Content::Caption, Some(around)) => {
                 narrate(run, around.events.start, phase.events, |id, told| {
                     if Some(id) == phase.event {
                         sentence = Some(told);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::scene::recorded_faults;
+use glassraft_lessons::lesson::recorded_faults;
 use glassraft_run::check::{Explanation, to_explain};
 use glassraft_world::Action;
 

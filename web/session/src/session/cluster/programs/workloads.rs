@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_lessons::scene::clients_line;
+use glassraft_lessons::lesson::clients_line;
 use glassraft_maelstrom::ProgramChecker;
 use glassraft_maelstrom::figures::Broadcast;
 use glassraft_run::EventClass;
@@ -12,7 +12,7 @@ use glassraft_run::check::without_events;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
 
-use crate::session::cluster::captions::latest_sentence::Caption;
+use crate::session::cluster::captions::latest_sentence::TimedCaption;
 
 use super::Programs;
 
@@ -45,7 +45,7 @@ impl<'a> Programs<'a> {
     }
 
     /// The slowest broadcast of a test that has ended, unless the caption tells of a later fault or request.
-    pub fn slowest_broadcast(&self, caption: Option<&Caption>) -> Option<&'a Broadcast> {
+    pub fn slowest_broadcast(&self, caption: Option<&TimedCaption>) -> Option<&'a Broadcast> {
         let figures = &self.checks()?.figures;
         let later = caption.filter(|shown| shown.at > figures.until);
         let event = later.and_then(|shown| {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_run::{BranchId, NodeComparison, NodeState, Run, TimelineSpan};
 
 /// The results of comparing and hashing branches.
@@ -40,7 +40,7 @@ pub struct BranchComparison {
 pub struct BranchDivergence {
     /// The first different event, as lines of the trace.
     pub lines: [String; 2],
-    pub sentences: [Sentence; 2],
+    pub sentences: [Caption; 2],
     /// The nodes at the ends of the branches.
     pub at_end: Vec<NodeComparison>,
     pub timelines: BranchTimelines,

@@ -8,25 +8,25 @@ use glassraft_explanation::narration::Narrator;
 use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
-use crate::session::cluster::captions::latest_sentence::Caption;
+use crate::session::cluster::captions::latest_sentence::TimedCaption;
 use crate::session::cluster::captions::narration::quiet_caption;
 use crate::session::cluster::replies::{ClientReply, MAX_REPLIES, REPLY_SHOWN_US};
 
 /// The content of the view: the state of the cluster, the time, the caption and recent replies.
-pub(crate) struct Picture {
+pub(crate) struct ViewKind {
     /// The state after all events that were applied.
     pub(crate) frame: Frame,
     /// The shown time, not before that of the frame.
     pub(crate) now: Micros,
     /// The narrator's latest sentence.
-    pub(crate) caption: Option<Rc<Caption>>,
+    pub(crate) caption: Option<Rc<TimedCaption>>,
     /// Replies to clients, oldest first.
     pub(crate) replies: Rc<VecDeque<ClientReply>>,
     pub(crate) steps: RaftStepTracker,
     narrator: Narrator,
 }
 
-impl Picture {
+impl ViewKind {
     /// The start of a run with `nodes` nodes.
     pub(crate) fn new(nodes: u8) -> Self {
         Self {
@@ -59,9 +59,9 @@ impl Picture {
             replies.push_back(reply);
         }
         if let Some(sentence) = self.narrator.narrate(event, &before, &self.frame)
-            && sentence.is_caption(trace.system_kind())
+            && sentence.is_caption(trace.system())
         {
-            let next = Caption {
+            let next = TimedCaption {
                 sentence,
                 at: event.at,
                 events: self.frame.events,
@@ -133,7 +133,7 @@ impl Picture {
     }
 
     /// Shows another moment.
-    pub(crate) fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
+    pub(crate) fn replace(&mut self, frame: Frame, now: Micros, caption: Option<TimedCaption>) {
         self.narrator = Narrator::at(&frame);
         self.frame = frame;
         debug_assert!(self.frame.at <= now);

@@ -17,23 +17,23 @@ const CHARACTER_MS: u32 = 50;
 
 /// The video of the lesson that a session has played. `None` without one.
 pub(crate) fn of_lesson(session: &mut Session) -> Option<Video> {
-    let scene = session.lesson_view()?;
+    let lesson = session.lesson_view()?;
     let mut shots: Vec<Shot> = Vec::new();
-    for (index, pause) in scene.pauses.iter().enumerate() {
+    for (index, pause) in lesson.pauses.iter().enumerate() {
         session
             .coursework
             .show_pause_at(index, &mut session.player)
             .ok()?;
-        let before = index.checked_sub(1).map(|before| scene.pauses[before]);
+        let before = index.checked_sub(1).map(|before| lesson.pauses[before]);
         let from = match before.filter(|before| before.run == pause.run) {
             Some(before) => moment(before.position),
-            None => moment(scene.played.start_of(pause.run)),
+            None => moment(lesson.played.start_of(pause.run)),
         };
         let run = session.run();
         let to = moment(pause.position);
         let first = shots.len();
         if index == 0 {
-            shots.push(read(from, words::video::opening(&scene.played)));
+            shots.push(read(from, words::video::opening(&lesson.played)));
         }
         shots.extend(motion(run, &Pace::of(run.trace(), run.setup()), from, to));
         let step = |(name, text)| Shot {
@@ -43,11 +43,11 @@ pub(crate) fn of_lesson(session: &mut Session) -> Option<Video> {
         let names = [StepName::Lesson(pause.step), StepName::Question].into_iter();
         shots.extend(
             names
-                .zip(words::video::pause(&scene.played, *pause))
+                .zip(words::video::pause(&lesson.played, *pause))
                 .map(step),
         );
-        if index + 1 == scene.pauses.len() {
-            let closing = words::video::closing(&scene.played);
+        if index + 1 == lesson.pauses.len() {
+            let closing = words::video::closing(&lesson.played);
             shots.extend(closing.map(|text| step((StepName::Remember, text))));
         }
         for shot in &mut shots[first..] {

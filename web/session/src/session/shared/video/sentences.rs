@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::Caption;
 use glassraft_run::Run;
 use glassraft_share::Position;
 use glassraft_world::EventId;
@@ -18,10 +18,10 @@ const PART_EVENTS: u64 = 1_000;
 const MAX_PARTS: usize = 40;
 
 /// A sentence with the moment after its event.
-pub(super) type TimedSentence = (Position, Sentence);
+pub(super) type CaptionAt = (Position, Caption);
 
 /// The sentences of the events from `first` to before `end`.
-fn told(run: &Run, first: u64, end: u64) -> Vec<TimedSentence> {
+fn told(run: &Run, first: u64, end: u64) -> Vec<CaptionAt> {
     let mut all = Vec::new();
     narrate(run, first, end, |id, sentence| {
         let at = run.trace().get(id).map_or(0, |event| event.at);
@@ -35,8 +35,8 @@ fn told(run: &Run, first: u64, end: u64) -> Vec<TimedSentence> {
 pub(super) fn last_told(
     run: &Run,
     events: u64,
-    is_wanted: impl Fn(&Sentence) -> bool,
-) -> Option<TimedSentence> {
+    is_wanted: impl Fn(&Caption) -> bool,
+) -> Option<CaptionAt> {
     let trace = run.trace();
     let earlier = |end: &u64| end.checked_sub(PART_EVENTS);
     let ends = std::iter::successors(Some(events), earlier);
@@ -46,7 +46,7 @@ pub(super) fn last_told(
     let has_news = |(first, end): &(u64, u64)| {
         let part = trace.since(EventId(*first));
         let mut inside = part.take_while(|(id, _)| id.0 < *end);
-        inside.any(|(_, event)| is_notable(trace.system_kind(), &event.kind))
+        inside.any(|(_, event)| is_notable(trace.system(), &event.kind))
     };
     let mut searched = parts.filter(has_news).take(MAX_PARTS);
     searched.find_map(|(first, end)| {
@@ -56,7 +56,7 @@ pub(super) fn last_told(
 }
 
 /// The sentences from one time to another.
-pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<TimedSentence> {
+pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<CaptionAt> {
     let before = from.checked_sub(1);
     let first = before.and_then(|before| run.event_count_at(before).ok());
     let end = run.event_count_at(to).unwrap_or(run.trace().len());
@@ -66,10 +66,10 @@ pub(super) fn told_between(run: &Run, from: Micros, to: Micros) -> Vec<TimedSent
 /// The moments between two others at which the cluster is changed from outside, as by a crash or a partition. Several
 /// changes of one kind at the same instant count as one.
 pub(super) fn causes(run: &Run, from: Position, to: Position) -> Vec<Position> {
-    let with_kind = |(moment, sentence): TimedSentence| {
+    let with_kind = |(moment, sentence): CaptionAt| {
         let action = match &sentence {
-            Sentence::Acted { action } => Some(discriminant(&**action)),
-            Sentence::Crashed { .. } | Sentence::Restarted { .. } => None,
+            Caption::Acted { action } => Some(discriminant(&**action)),
+            Caption::Crashed { .. } | Caption::Restarted { .. } => None,
             _ => return None,
         };
         Some((moment, (moment.at, discriminant(&sentence), action)))

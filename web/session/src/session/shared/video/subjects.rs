@@ -1,7 +1,7 @@
 //! The steps of a write, of an election, and of the last seconds.
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_run::Run;
 use glassraft_share::Position;
 use glassraft_world::{Action, EventId, SystemKind};
@@ -10,7 +10,7 @@ use crate::model::{StepName, VideoSubject};
 use crate::session::cluster::time::pace::Pace;
 
 use super::phases::wait_for_captions;
-use super::sentences::{TimedSentence, last_told, told_between};
+use super::sentences::{CaptionAt, last_told, told_between};
 use super::shots::{MAX_MOVING, Shot, Video, motion};
 
 /// How long a write or an election is followed, and how far back its beginning is searched. A client gives up after 5 s.
@@ -74,9 +74,8 @@ fn held(moment: Position, step: Option<StepName>) -> Shot {
 }
 
 /// What a client asks to write, or a leader begins to write.
-fn begun(sentence: &Sentence) -> Option<&Subject> {
-    let (Sentence::Requested { subject, .. } | Sentence::Proposed { subject, .. }) = sentence
-    else {
+fn begun(caption: &Caption) -> Option<&Subject> {
+    let (Caption::Requested { subject, .. } | Caption::Proposed { subject, .. }) = caption else {
         return None;
     };
     subject.written_key().map(|_| subject)
@@ -87,9 +86,9 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     let (last, sentence) = last_told(run, shown.events, |told| begun(told).is_some())?;
     let written = begun(&sentence)?.clone();
     let around = told_between(run, last.at.saturating_sub(AHEAD_US), last.at + AHEAD_US);
-    let is_begin = |(_, told): &TimedSentence| begun(told) == Some(&written);
+    let is_begin = |(_, told): &CaptionAt| begun(told) == Some(&written);
     let is_request =
-        |told: &TimedSentence| is_begin(told) && matches!(told.1, Sentence::Requested { .. });
+        |told: &CaptionAt| is_begin(told) && matches!(told.1, Caption::Requested { .. });
     let up_to_last = around.partition_point(|(moment, _)| moment.events <= last.events);
     let mut first = up_to_last.checked_sub(1)?;
     if let Some(before) = around[..first].iter().rposition(is_begin)
@@ -99,7 +98,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
         first = before;
     }
     let asked = match around[first].1 {
-        Sentence::Requested { node, .. } => Some(node),
+        Caption::Requested { node, .. } => Some(node),
         _ => None,
     };
     let mut steps: Vec<Step> = Vec::new();
@@ -113,8 +112,8 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
             break;
         }
         let name = match &told.1 {
-            Sentence::Proposed { subject, .. } if *subject == written => StepName::Logged,
-            Sentence::Persisted {
+            Caption::Proposed { subject, .. } if *subject == written => StepName::Logged,
+            Caption::Persisted {
                 subject, copies, ..
             } if *subject == written && copies.count > 1 => match copies.count {
                 count if !has_majority => StepName::Copies(count),
@@ -123,14 +122,14 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
                 _ if has(|name| matches!(name, StepName::Copies(_))) => continue,
                 count => StepName::Copies(count),
             },
-            Sentence::Committed { subject, .. } if *subject == written && has_majority => {
+            Caption::Committed { subject, .. } if *subject == written && has_majority => {
                 StepName::Committed
             }
-            Sentence::Responded { node, .. } if Some(*node) == asked => {
+            Caption::Responded { node, .. } if Some(*node) == asked => {
                 is_answered = true;
                 continue;
             }
-            Sentence::RequestFailed { node, .. } if Some(*node) == asked && !is_answered => {
+            Caption::RequestFailed { node, .. } if Some(*node) == asked && !is_answered => {
                 is_answered = true;
                 StepName::Failed
             }
@@ -160,9 +159,9 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     Some((written, around[first].0, steps))
 }
 
-fn last_fault(told: &[TimedSentence], from: Position, to: Position) -> Option<Step> {
+fn last_fault(told: &[CaptionAt], from: Position, to: Position) -> Option<Step> {
     let (found, _) = told.iter().rfind(|(moment, sentence)| {
-        let is_fault = matches!(sentence, Sentence::Crashed { .. })
+        let is_fault = matches!(sentence, Caption::Crashed { .. })
             || part_in_election(sentence) == Some(StepName::Fault);
         is_fault && (from.events + 1..to.events).contains(&moment.events)
     })?;
@@ -211,27 +210,27 @@ fn settled(run: &Run, moment: Position) -> Position {
 }
 
 /// What a sentence is in an election.
-fn part_in_election(sentence: &Sentence) -> Option<StepName> {
-    Some(match sentence {
-        Sentence::Crashed { led: true, .. } => StepName::Fault,
-        Sentence::Acted { action } => match **action {
+fn part_in_election(caption: &Caption) -> Option<StepName> {
+    Some(match caption {
+        Caption::Crashed { led: true, .. } => StepName::Fault,
+        Caption::Acted { action } => match **action {
             Action::Partition { .. } | Action::Pause { .. } => StepName::Fault,
             _ => return None,
         },
-        Sentence::StartedPreVote { node, .. } | Sentence::StartedElection { node, .. } => {
+        Caption::StartedPreVote { node, .. } | Caption::StartedElection { node, .. } => {
             StepName::Asks(*node)
         }
-        Sentence::Voted { node, .. } => StepName::Votes(*node),
-        Sentence::RejectedVote { node, .. } => StepName::Refuses(*node),
-        Sentence::Elected { node, .. } => StepName::Leads(*node),
+        Caption::Voted { node, .. } => StepName::Votes(*node),
+        Caption::RejectedVote { node, .. } => StepName::Refuses(*node),
+        Caption::Elected { node, .. } => StepName::Leads(*node),
         _ => return None,
     })
 }
 
 /// The steps of the last election that began, or of the one that the last fault causes. There are at least two.
 fn election(run: &Run, shown: Position) -> Option<Vec<Step>> {
-    let is_fault = |sentence: &Sentence| part_in_election(sentence) == Some(StepName::Fault);
-    let is_part = |sentence: &Sentence| part_in_election(sentence).is_some();
+    let is_fault = |sentence: &Caption| part_in_election(sentence) == Some(StepName::Fault);
+    let is_part = |sentence: &Caption| part_in_election(sentence).is_some();
     // Not every fault causes an election.
     let newest = last_told(run, shown.events, is_part)?;
     election_at(run, newest.0).or_else(|| {
@@ -284,15 +283,15 @@ fn recent(run: &Run, shown: Position) -> Option<(Position, Vec<Step>)> {
         return None;
     }
     let events = run.event_count_at(at).ok()?;
-    let is_important = |(moment, sentence): &TimedSentence| {
+    let is_important = |(moment, sentence): &CaptionAt| {
         let is_news = matches!(
             sentence,
-            Sentence::Acted { .. }
-                | Sentence::Crashed { .. }
-                | Sentence::Restarted { .. }
-                | Sentence::Elected { .. }
-                | Sentence::Committed { .. }
-                | Sentence::TruncatedLog { .. }
+            Caption::Acted { .. }
+                | Caption::Crashed { .. }
+                | Caption::Restarted { .. }
+                | Caption::Elected { .. }
+                | Caption::Committed { .. }
+                | Caption::TruncatedLog { .. }
         );
         is_news && (events + 1..shown.events).contains(&moment.events)
     };

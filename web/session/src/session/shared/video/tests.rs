@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::Console;
-use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_run::{Run, systems};
 use glassraft_share::Position;
 use glassraft_world::{Setup, SystemKind};
@@ -160,29 +160,29 @@ fn a_busy_run_makes_no_longer_video() {
 
 #[test]
 fn each_lesson_has_a_video_with_all_its_pauses_and_each_question_before_its_answer() {
-    let sources = built_in_scenes().map(SceneSource::BuiltIn);
+    let sources = built_in_lessons().map(LessonSource::BuiltIn);
     for source in sources.filter(|source| !source.is_for_several()) {
         let mut session =
             Session::from(Coursework::open_lesson(source, LessonOpening::Start).expect("it plays"));
-        let scene = session
+        let lesson = session
             .lesson_view()
             .expect("without a clock, it is played at once");
         let video = of_lesson(&mut session);
-        let title = &scene.played.title;
-        let shots = video.expect("there is a scene").shots;
+        let title = &lesson.played.title;
+        let shots = video.expect("there is a lesson").shots;
         let slides: Vec<_> = shots.iter().filter(|shot| shot.step.is_some()).collect();
         for pair in slides.windows(2) {
             let is_answer = pair[0].pause != pair[1].pause
                 && pair[1]
                     .pause
-                    .is_some_and(|index| scene.pauses[index].answered);
+                    .is_some_and(|index| lesson.pauses[index].answered);
             let is_asked = pair[0].step == Some(StepName::Question);
             assert_eq!(is_asked, is_answer, "{title}");
         }
         let steps = slides
             .iter()
             .filter(|shot| matches!(shot.step, Some(StepName::Lesson(_))));
-        let pauses = scene.pauses.iter().map(|pause| pause.position.events);
+        let pauses = lesson.pauses.iter().map(|pause| pause.position.events);
         assert!(steps.map(|shot| shot.moment.events).eq(pauses), "{title}");
         let moving = shots.iter().filter(|shot| shot.ms == PICTURE_MS);
         assert!(moving.count() <= MAX_MOVING, "{title}");

@@ -71,7 +71,7 @@ impl ClassState {
     pub(crate) fn execute(
         &mut self,
         command: ClassCommand,
-        scene: Option<&LessonView>,
+        lesson: Option<&LessonView>,
     ) -> Vec<ClassEffect> {
         use ClassEffect::{Order, Play, PreviousPause, ShowPage};
         match command {
@@ -87,7 +87,7 @@ impl ClassState {
                 self.shows_code = !self.shows_code;
                 Vec::new()
             }
-            ClassCommand::AskAgain if scene.is_some_and(|it| it.pauses[it.current].answered) => {
+            ClassCommand::AskAgain if lesson.is_some_and(|it| it.pauses[it.current].answered) => {
                 vec![PreviousPause, Order(ClassOrder::AskAgain)]
             }
             ClassCommand::AskAgain => vec![Order(ClassOrder::AskAgain)],
@@ -98,7 +98,7 @@ impl ClassState {
         }
     }
 
-    pub(crate) fn receive(&mut self, report: ClassReport, scene: Option<&LessonView>) -> News {
+    pub(crate) fn receive(&mut self, report: ClassReport, lesson: Option<&LessonView>) -> News {
         let was_open = self.report().is_some_and(|before| {
             before.question == report.question && before.phase != report.phase
         });
@@ -109,7 +109,7 @@ impl ClassState {
             } else {
                 None
             },
-            is_decided: was_open && phase(&report, scene) == Some(VotePhase::Done),
+            is_decided: was_open && phase(&report, lesson) == Some(VotePhase::Done),
         };
         self.report = Some(Rc::new(report));
         news
@@ -121,18 +121,18 @@ impl ClassState {
     }
 
     /// Whether the class votes on the question at which the lesson waits.
-    pub(crate) fn is_voting(&self, scene: Option<&LessonView>) -> bool {
-        let reached = self.report().and_then(|class| phase(class, scene));
+    pub(crate) fn is_voting(&self, lesson: Option<&LessonView>) -> bool {
+        let reached = self.report().and_then(|class| phase(class, lesson));
         reached.is_some_and(|it| it != VotePhase::Done)
     }
 }
 
 /// How far the class has come with the question at which the lesson waits.
 fn phase(class: &ClassReport, shown: Option<&LessonView>) -> Option<VotePhase> {
-    let scene = shown?;
-    let waits = scene.arrived && !scene.left && !scene.pauses[scene.current].answered;
+    let lesson = shown?;
+    let waits = lesson.arrived && !lesson.left && !lesson.pauses[lesson.current].answered;
     if !waits {
         return None;
     }
-    class.phase_of(&scene.question_name()?)
+    class.phase_of(&lesson.question_name()?)
 }

@@ -1,6 +1,6 @@
 //! The class follows the lecturer's commands and the reports of its process.
 
-use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::lesson::LessonSource;
 
 use crate::model::{ClassOrder, ClassReport, Item, PageView, VotePhase};
 use crate::session::learn::lesson_view::LessonView;
@@ -27,11 +27,11 @@ fn report(phase: VotePhase) -> ClassReport {
 }
 
 /// A lesson that waits at that question, or at its answer.
-fn scene(is_answered: bool) -> LessonView {
+fn lesson(is_answered: bool) -> LessonView {
     let Some(Item::Lesson(lesson)) = Item::lesson("the-leader-dies") else {
         panic!("the lesson exists");
     };
-    let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
+    let store = Store::still_lesson(LessonSource::BuiltIn(lesson));
     let shown = || store.view().throttled.lesson.clone().unwrap();
     let pauses = shown().pauses;
     let index = pauses
@@ -63,7 +63,7 @@ fn the_code_is_shown_until_the_class_starts_and_again_on_request() {
 #[test]
 fn asking_again_first_hides_an_answer_that_is_shown() {
     let again = |is_answered| {
-        ClassState::default().execute(ClassCommand::AskAgain, Some(&scene(is_answered)))
+        ClassState::default().execute(ClassCommand::AskAgain, Some(&lesson(is_answered)))
     };
     assert_eq!(again(false), [Order(ClassOrder::AskAgain)]);
     assert_eq!(again(true), [PreviousPause, Order(ClassOrder::AskAgain)]);
@@ -72,7 +72,7 @@ fn asking_again_first_hides_an_answer_that_is_shown() {
 #[test]
 fn only_the_report_that_closes_the_votes_decides_the_question() {
     let mut class = ClassState::default();
-    let question = scene(false);
+    let question = lesson(false);
     let shown = Some(&question);
     assert_eq!(
         class.receive(report(VotePhase::First), shown),

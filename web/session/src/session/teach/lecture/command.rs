@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_lessons::lecture::{LecturePlace, LectureSource};
-use glassraft_lessons::scene::BuiltInScene;
+use glassraft_lessons::lesson::BuiltInLesson;
 
 use crate::model::Prompt;
 use crate::session::cluster::client_form::FormCommand;
@@ -51,7 +51,7 @@ pub enum Turn {
     /// To the part of the lecture with this index.
     Part(usize),
     /// To a neighbouring lesson of the course.
-    Lesson(&'static BuiltInScene),
+    Lesson(&'static BuiltInLesson),
     /// From the end of an improvised lesson back to the lecture.
     Plan,
     /// Nothing lies in this direction.

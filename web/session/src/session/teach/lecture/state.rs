@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
-use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
+use glassraft_lessons::lesson::{BuiltInLesson, LessonError, LessonSource};
 
 use crate::model::{Draft, Plan, Prompt, Screen, Talk};
 use crate::session::cluster::client_form::{FormCommand, FormState};
@@ -33,7 +33,7 @@ pub(crate) struct Stop {
     /// The index of the part in the plan; `None` for a lesson of the course.
     part: Option<usize>,
     /// The lessons of the course to which *Back* leads from this stop.
-    earlier: Vec<&'static BuiltInScene>,
+    earlier: Vec<&'static BuiltInLesson>,
 }
 
 /// What the projector shows at a stop.
@@ -47,14 +47,14 @@ pub(crate) enum Stage {
 pub(crate) struct Projected<'a> {
     /// The number of the run.
     pub(crate) run: u64,
-    pub(crate) scene: Option<&'a LessonView>,
+    pub(crate) lesson: Option<&'a LessonView>,
     /// The lesson that plays on several systems side by side.
-    pub(crate) systems: Option<&'a SceneSource>,
+    pub(crate) systems: Option<&'a LessonSource>,
     pub(crate) is_presented: bool,
     pub(crate) is_covered: bool,
 }
 
-type Outcome = Result<Option<LectureEffect>, SceneError>;
+type Outcome = Result<Option<LectureEffect>, LessonError>;
 
 #[derive(Clone, Default)]
 pub struct LectureState {
@@ -100,16 +100,16 @@ impl LectureState {
         self.blank
     }
 
-    /// Executes a command. `scene` is the lesson that is open, and `now_ms` counts from the Unix epoch.
+    /// Executes a command. `lesson` is the lesson that is open, and `now_ms` counts from the Unix epoch.
     pub(crate) fn execute(
         &mut self,
         command: LectureCommand,
-        scene: Option<&LessonView>,
+        lesson: Option<&LessonView>,
         now_ms: u64,
     ) -> Outcome {
         match command {
             LectureCommand::Plan(plan) => return self.execute_plan(plan, now_ms),
-            LectureCommand::TurnOnwards(turn) => return self.turn_onwards(turn, scene),
+            LectureCommand::TurnOnwards(turn) => return self.turn_onwards(turn, lesson),
             LectureCommand::TurnBackwards(turn) => return self.turn_backwards(turn),
 
             LectureCommand::ToggleBlank => self.blank = !self.blank,
@@ -161,7 +161,7 @@ impl LectureState {
         }
     }
 
-    fn turn_onwards(&mut self, turn: Turn, scene: Option<&LessonView>) -> Outcome {
+    fn turn_onwards(&mut self, turn: Turn, lesson: Option<&LessonView>) -> Outcome {
         match turn {
             Turn::Takeaway => {
                 self.talk.shows_takeaway = true;
@@ -170,7 +170,7 @@ impl LectureState {
             Turn::Part(index) => self.show_part(index, LessonOpening::Start),
             Turn::Lesson(next) => {
                 let mut earlier = self.talk.earlier.clone();
-                earlier.extend(scene.and_then(|it| it.lesson));
+                earlier.extend(lesson.and_then(|it| it.lesson));
                 Ok(Some(show_lesson(next, LessonOpening::Start, earlier)))
             }
             Turn::Plan => self.return_to_plan(),
@@ -211,10 +211,16 @@ impl LectureState {
     }
 
     /// Notes that a stop is now shown, with this lesson in the run of this number.
-    pub(crate) fn arrive(&mut self, stop: Stop, scene: Option<&LessonView>, run: u64, now_ms: u64) {
+    pub(crate) fn arrive(
+        &mut self,
+        stop: Stop,
+        lesson: Option<&LessonView>,
+        run: u64,
+        now_ms: u64,
+    ) {
         match stop.stage {
             Stage::Lesson(_, LessonOpening::Pause(pause, _)) => {
-                self.talk.shows_takeaway = scene
+                self.talk.shows_takeaway = lesson
                     .is_some_and(|it| it.played.remember.is_some() && pause >= it.pauses.len());
             }
             Stage::Lesson(..) => {}
@@ -234,7 +240,7 @@ impl LectureState {
     pub(crate) fn follow(&mut self, projected: &Projected) {
         let Projected {
             run,
-            scene,
+            lesson,
             systems,
             is_presented,
             is_covered,
@@ -242,13 +248,13 @@ impl LectureState {
         self.talk.shows_takeaway &= is_presented
             && !is_covered
             && systems.is_none()
-            && scene.is_some_and(LessonView::has_ended);
+            && lesson.is_some_and(LessonView::has_ended);
         if let Some(plan) = &mut self.talk.plan {
             let pause = match (&plan.part().content, systems) {
                 (Content::Lesson(own), Some(shown)) if own == shown => Some(0),
                 (_, Some(_)) => None,
                 (Content::Slide(_), None) => is_presented.then_some(0),
-                (_, None) => scene.map(|it| it.current + usize::from(self.talk.shows_takeaway)),
+                (_, None) => lesson.map(|it| it.current + usize::from(self.talk.shows_takeaway)),
             };
             match pause {
                 Some(reached) if plan.run == Some(run) && !is_covered => plan.place.pause = reached,
@@ -280,12 +286,12 @@ impl LectureState {
 }
 
 fn show_lesson(
-    lesson: &'static BuiltInScene,
+    lesson: &'static BuiltInLesson,
     opening: LessonOpening,
-    earlier: Vec<&'static BuiltInScene>,
+    earlier: Vec<&'static BuiltInLesson>,
 ) -> LectureEffect {
     let staging = Staging {
-        lesson: SceneSource::BuiltIn(lesson),
+        lesson: LessonSource::BuiltIn(lesson),
         table: None,
         screen: Screen::Lesson,
     };

@@ -61,7 +61,7 @@ fn the_lecturer_returns_from_another_run_to_the_same_part() {
     send(&mut lecture, Plan(PlanCommand::GoTo(2)), 0);
     lecture.follow(&Projected {
         run: RUN + 1,
-        scene: None,
+        lesson: None,
         systems: None,
         is_presented: true,
         is_covered: false,

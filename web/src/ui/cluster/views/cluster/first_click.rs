@@ -31,7 +31,7 @@ fn use_first_click() -> bool {
             || view.why.answer().is_some()
             || view.can_skip();
         let is_free = !is_guided && view.report().is_none() && !is_explained;
-        let has_room = !view.picture_choice.has_enlarged_catalogs();
+        let has_room = !view.view_choice.has_enlarged_catalogs();
         is_free && has_room && view.page == PageView::Full && view.frame.leader().is_some()
     });
     {

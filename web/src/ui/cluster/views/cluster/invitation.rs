@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_lessons::scene::{Deed, Invitation};
+use glassraft_lessons::lesson::{Invitation, StudentAction};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::session::{SessionCommand, View, use_store, use_view};
-use crate::texts::{scenes, systems};
+use crate::texts::{lesson_texts, systems};
 
 use super::layout::Layout;
 use super::meter::has_meter;
@@ -62,19 +62,27 @@ pub(super) fn shown_invitation(view: &View) -> Option<Invitation> {
     view.invitation()
 }
 
-fn lines(Invitation { deed, node }: Invitation) -> [String; 2] {
+fn lines(
+    Invitation {
+        student_action,
+        node,
+    }: Invitation,
+) -> [String; 2] {
     let click = if browser::is_touch_screen() {
-        scenes::tap_node(node).text()
+        lesson_texts::tap_node(node).text()
     } else {
-        scenes::click_node(node).text()
+        lesson_texts::click_node(node).text()
     };
-    let to_node = scenes::to_node(node).text();
-    match deed {
-        Deed::Crash => [click, systems::it_crashes().to_owned()],
-        Deed::Restart => [click, scenes::it_restarts().to_owned()],
-        Deed::PowerFailure => [scenes::cut_power().to_owned(), scenes::to_all().to_owned()],
-        Deed::Write => [scenes::send_write().to_owned(), to_node],
-        Deed::Read => [scenes::send_read().to_owned(), to_node],
-        Deed::HandOver => [scenes::hand_over().to_owned(), to_node],
+    let to_node = lesson_texts::to_node(node).text();
+    match student_action {
+        StudentAction::Crash => [click, systems::it_crashes().to_owned()],
+        StudentAction::Restart => [click, lesson_texts::it_restarts().to_owned()],
+        StudentAction::PowerFailure => [
+            lesson_texts::cut_power().to_owned(),
+            lesson_texts::to_all().to_owned(),
+        ],
+        StudentAction::Write => [lesson_texts::send_write().to_owned(), to_node],
+        StudentAction::Read => [lesson_texts::send_read().to_owned(), to_node],
+        StudentAction::HandOver => [lesson_texts::hand_over().to_owned(), to_node],
     }
 }

@@ -23,7 +23,7 @@ pub(in crate::ui::cluster::views) fn use_needs() -> Needs {
             sides: Sides::of(&view.frame),
             base: match view.setup.system {
                 SystemKind::Maelstrom => Base::ProgramEnds,
-                _ if view.picture_choice.has_enlarged_catalogs() && view.report().is_none() => {
+                _ if view.view_choice.has_enlarged_catalogs() && view.report().is_none() => {
                     Base::EnlargedCatalogs
                 }
                 _ if is_lesson && !named.has_catalogs && !has_data(&view.frame) => Base::Nothing,

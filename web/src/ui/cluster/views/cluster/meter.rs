@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;
 use glassraft_reasons::Question;
@@ -179,7 +179,7 @@ fn is_newly_elected(view: &View, leader: &NodeFrame) -> bool {
         .caption
         .as_ref()
         .map(|caption| &caption.sentence);
-    let is_announced = matches!(captioned, Some(Sentence::Elected { node, term }) if (*node, *term) == (leader.node, leader.term));
+    let is_announced = matches!(captioned, Some(Caption::Elected { node, term }) if (*node, *term) == (leader.node, leader.term));
     let mut others = view
         .frame
         .nodes
@@ -192,7 +192,7 @@ fn is_newly_elected(view: &View, leader: &NodeFrame) -> bool {
         .filter(|entry| entry.term() == leader.term);
     let has_committed = newest.is_some_and(|entry| entry.index() <= leader.commit);
     leader.votes.len() > 1
-        && !matches!(captioned, Some(Sentence::Persisted { .. }))
+        && !matches!(captioned, Some(Caption::Persisted { .. }))
         && (is_announced || !is_known && !has_committed && view.setup.system.has_raft_log())
         && newest.is_none_or(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)))
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId, Role};
-use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;
 use glassraft_lessons::paper::configuration_entries;
@@ -41,7 +41,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
         || view.phase().is_some()
         || matches!(
             caption,
-            Some(Sentence::Persisted { .. } | Sentence::Committed { .. })
+            Some(Caption::Persisted { .. } | Caption::Committed { .. })
         );
     let subject = if counts {
         view.throttled.insight.subject.as_ref()

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
-use glassraft_lessons::scene::Deed;
+use glassraft_lessons::lesson::StudentAction;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -97,8 +97,13 @@ pub(super) fn Node(props: &NodeProps) -> Html {
 
 /// Whether a click crashes or restarts the node, and does nothing else that a lesson has invited the learner to.
 fn toggles(view: &View, id: NodeId) -> bool {
-    view.invitation()
-        .is_none_or(|it| it.node != id || matches!(it.deed, Deed::Crash | Deed::Restart))
+    view.invitation().is_none_or(|it| {
+        it.node != id
+            || matches!(
+                it.student_action,
+                StudentAction::Crash | StudentAction::Restart
+            )
+    })
 }
 
 /// How a node looks at the shown moment; `None` if there is no such node.

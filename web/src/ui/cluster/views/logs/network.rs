@@ -144,7 +144,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         };
         // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
         let lesson = view.throttled.lesson.as_ref();
-        let is_at_pause = lesson.is_some_and(|scene| scene.arrived && !scene.left);
+        let is_at_pause = lesson.is_some_and(|lesson| lesson.arrived && !lesson.left);
         moving(view, shows_all, |loss| {
             is_at_pause || loss.reason == LossReason::Cut || is_superseded(loss)
         })

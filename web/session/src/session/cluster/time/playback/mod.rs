@@ -35,7 +35,7 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_console::ConditionWait;
-use glassraft_explanation::narration::{Sentence, describe, describe_message_step};
+use glassraft_explanation::narration::{Caption, describe, describe_message_step};
 use glassraft_explanation::stop::arrival;
 use glassraft_run::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_share::Position;
@@ -43,7 +43,7 @@ use glassraft_world::promises::Promise;
 use glassraft_world::{Event, EventId};
 
 use crate::model::CommandError;
-use crate::session::cluster::captions::latest_sentence::Caption;
+use crate::session::cluster::captions::latest_sentence::TimedCaption;
 use crate::session::cluster::captions::narration::{caption_at, narrate};
 use crate::session::cluster::replies::REPLY_SHOWN_US;
 
@@ -51,13 +51,13 @@ use hold::Hold;
 use schedule::Schedule;
 use step_animation::Glide;
 
-use super::shown_moment::Picture;
+use super::shown_moment::ViewKind;
 use super::wait::Wait;
 
 /// The shown moment with its caption. Others can read both, but only the methods of this type change them. Each `run` that they take
 /// is that of the active branch.
 pub(crate) struct Playback {
-    picture: Picture,
+    picture: ViewKind,
     told: Told,
     schedule: Schedule,
     /// Whether the newest moment is shown. Events of the last step may still follow.
@@ -77,7 +77,7 @@ impl Playback {
     /// The start of a run with `nodes` nodes.
     pub(crate) fn new(nodes: u8) -> Self {
         Self {
-            picture: Picture::new(nodes),
+            picture: ViewKind::new(nodes),
             told: Told::default(),
             schedule: Schedule::default(),
             live: true,
@@ -98,7 +98,7 @@ impl Playback {
         self.glide = None;
     }
 
-    pub(crate) fn picture(&self) -> &Picture {
+    pub(crate) fn picture(&self) -> &ViewKind {
         &self.picture
     }
 
@@ -154,7 +154,7 @@ impl Playback {
     }
 
     /// Shows another moment, about which nothing has been told yet.
-    fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
+    fn replace(&mut self, frame: Frame, now: Micros, caption: Option<TimedCaption>) {
         self.picture.replace(frame, now, caption);
         self.told = Told::default();
         self.hold = Hold::default();
@@ -203,8 +203,8 @@ impl Playback {
         } else {
             None
         };
-        let caption = elected.map(|(node, term)| Caption {
-            sentence: Sentence::Elected { node, term },
+        let caption = elected.map(|(node, term)| TimedCaption {
+            sentence: Caption::Elected { node, term },
             at: 0,
             events: 0,
         });
@@ -313,9 +313,7 @@ impl Playback {
         let described = match kind {
             _ if told > first.0 => None,
             StepKind::Message => describe_message_step(trace, last),
-            StepKind::Change
-                if arrival(trace, last).is_some() && trace.system_kind().has_raft_log() =>
-            {
+            StepKind::Change if arrival(trace, last).is_some() && trace.system().has_raft_log() => {
                 trace.get(first).map(describe)
             }
             _ => trace.get(last).map(describe),
@@ -323,7 +321,7 @@ impl Playback {
         let untold = later.filter(|(_, end)| *end > told);
         if let Some((sentence, end)) = untold.or(described.zip(Some(events))) {
             let at = self.picture.frame.at;
-            let caption = Caption {
+            let caption = TimedCaption {
                 sentence,
                 at,
                 events: end,

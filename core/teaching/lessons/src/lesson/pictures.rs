@@ -2,27 +2,27 @@
 
 use glassraft_experiments::Experiment;
 
-use super::parse::{Scene, Step};
-use super::{Pause, Picture};
+use super::parse::{Lesson, Step};
+use super::{Pause, ViewKind};
 
-impl Scene {
+impl Lesson {
     /// The view at the start; `None` if the lesson does not choose one.
     #[must_use]
-    pub fn picture(&self) -> Option<Picture> {
+    pub fn picture(&self) -> Option<ViewKind> {
         self.picture
     }
 
     /// The view at a pause; `None` if the lesson has not chosen one up to there.
     #[must_use]
-    pub fn picture_at(&self, pause: &Pause) -> Option<Picture> {
+    pub fn picture_at(&self, pause: &Pause) -> Option<ViewKind> {
         let wanted = (pause.step, pause.answered);
         let earlier = self.choices().take_while(|(at, _)| *at <= wanted);
         earlier.fold(self.picture, |shown, (_, chosen)| chosen.or(shown))
     }
 
-    /// The view at each of the [pauses](super::PlayedScene::pauses).
+    /// The view at each of the [pauses](super::PlayedLesson::pauses).
     #[must_use]
-    pub fn pictures(&self) -> Vec<Option<Picture>> {
+    pub fn pictures(&self) -> Vec<Option<ViewKind>> {
         let mut shown = self.picture;
         let at_pauses = self.choices().map(|(_, chosen)| {
             shown = chosen.or(shown);
@@ -40,7 +40,7 @@ impl Scene {
     }
 
     /// For each pause its step, whether it follows an answer, and the view that its part chooses.
-    fn choices(&self) -> impl Iterator<Item = ((usize, bool), Option<Picture>)> {
+    fn choices(&self) -> impl Iterator<Item = ((usize, bool), Option<ViewKind>)> {
         self.steps.iter().enumerate().flat_map(|(index, step)| {
             let question = step.question.as_ref();
             let answer = question.map(|asked| ((index, true), asked.reveal.picture));

@@ -3,42 +3,45 @@
 
 use glassraft_share::link;
 
-use super::Scene;
-use super::built_in::{BuiltInScene, built_in_scenes};
+use super::Lesson;
+use super::built_in::{BuiltInLesson, built_in_lessons};
 
-const SCENE: &str = "scene=";
-/// The manual calls a scene a lesson. Links that the app makes say `scene=`, which every release can open.
-const LESSON: &str = "lesson=";
+/// The parameter in the links that the app makes, which every release can open.
+const STORED_KEY: &str = "scene=";
+/// The parameter that the manual shows.
+const TYPED_KEY: &str = "lesson=";
 const PAUSE: &str = "&pause=";
 
 /// The text of a lesson, and where it comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SceneSource {
+pub enum LessonSource {
     /// A lesson that comes with the program.
-    BuiltIn(&'static BuiltInScene),
+    BuiltIn(&'static BuiltInLesson),
     /// The text of any other lesson. It is untrusted.
     Text(String),
 }
 
-impl SceneSource {
+impl LessonSource {
     /// The built-in lesson of this name.
     #[must_use]
     pub fn built_in(name: &str) -> Option<Self> {
-        let mut scenes = built_in_scenes();
-        scenes.find(|scene| scene.name == name).map(Self::BuiltIn)
+        let mut lessons = built_in_lessons();
+        lessons
+            .find(|lesson| lesson.name == name)
+            .map(Self::BuiltIn)
     }
 
     /// Whether the lesson plays on several systems.
     #[must_use]
     pub fn is_for_several(&self) -> bool {
-        Scene::parse(self.text()).is_ok_and(|scene| scene.system_kinds().len() > 1)
+        Lesson::parse(self.text()).is_ok_and(|lesson| lesson.systems().len() > 1)
     }
 
     /// The Markdown text.
     #[must_use]
     pub fn text(&self) -> &str {
         match self {
-            Self::BuiltIn(scene) => scene.source,
+            Self::BuiltIn(lesson) => lesson.source,
             Self::Text(text) => text,
         }
     }
@@ -46,11 +49,11 @@ impl SceneSource {
     /// The fragment of a URL that opens the lesson. `None` if the text is too long for a link.
     #[must_use]
     pub fn to_fragment(&self) -> Option<String> {
-        let scene = match self {
-            Self::BuiltIn(scene) => scene.name.to_owned(),
+        let lesson = match self {
+            Self::BuiltIn(lesson) => lesson.name.to_owned(),
             Self::Text(text) => link::encode_text(text).ok()?,
         };
-        Some(format!("{SCENE}{scene}"))
+        Some(format!("{STORED_KEY}{lesson}"))
     }
 
     /// Adds a pause, counted from 0, to a fragment.
@@ -65,22 +68,22 @@ impl SceneSource {
     /// # Errors
     /// There is no such lesson, or the link is damaged.
     pub fn from_fragment(fragment: &str) -> Option<Result<(Self, Option<usize>), String>> {
-        let rest = [SCENE, LESSON]
+        let rest = [STORED_KEY, TYPED_KEY]
             .iter()
             .find_map(|key| fragment.strip_prefix(key))?;
-        let (scene, later) = rest.split_once(PAUSE).unwrap_or((rest, ""));
+        let (lesson, later) = rest.split_once(PAUSE).unwrap_or((rest, ""));
         let number = later.split_once('&').map_or(later, |(first, _)| first);
         let pause = number
             .parse()
             .ok()
             .and_then(|pause: usize| pause.checked_sub(1));
         // A packed text has a dot behind its version, and a name has none.
-        let source = if scene.contains('.') {
-            link::decode_text(scene)
+        let source = if lesson.contains('.') {
+            link::decode_text(lesson)
                 .map(Self::Text)
                 .map_err(|error| error.to_string())
         } else {
-            Self::built_in(scene).ok_or_else(|| format!("there is no lesson `{scene}'"))
+            Self::built_in(lesson).ok_or_else(|| format!("there is no lesson `{lesson}'"))
         };
         Some(source.map(|source| (source, pause)))
     }

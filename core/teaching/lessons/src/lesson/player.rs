@@ -15,10 +15,10 @@ use super::focus::Named;
 use super::invitation::{self, Invitation};
 use super::markdown::LocatedText;
 use super::opening::Opening;
-use super::parse::{Part, Scene, Step};
-use super::played_scene::{PlayedPart, PlayedQuestion, PlayedScene, PlayedStep};
+use super::parse::{Lesson, Part, Step};
+use super::played_lesson::{PlayedLesson, PlayedPart, PlayedQuestion, PlayedStep};
 use super::text::Text;
-use super::{Names, SceneError};
+use super::{LessonError, Names};
 
 /// The maximum virtual time that a lesson can take, in µs.
 const MAX_TIME_US: Micros = 600_000_000;
@@ -34,8 +34,8 @@ const UNSHOWN: [&str; 7] = ["until", "expect", "run", "step", "sleep", "wait", "
 
 /// Plays a lesson step by step.
 #[derive(Debug)]
-pub struct ScenePlayer {
-    scene: Rc<Scene>,
+pub struct LessonPlayer {
+    lesson: Rc<Lesson>,
     run: Run,
     /// The runs before the last step that began the run anew.
     earlier: Vec<Run>,
@@ -63,7 +63,7 @@ pub struct ScenePlayer {
     /// The commands of the present step that are shown.
     shown: Vec<EntryId>,
     /// The first client command of the present part that its program did not understand.
-    mistake: Option<SceneError>,
+    mistake: Option<LessonError>,
     /// See [`Self::failure_rating`].
     rating: Option<Rating>,
 }
@@ -78,15 +78,15 @@ enum Stage {
     Reveal,
 }
 
-impl ScenePlayer {
+impl LessonPlayer {
     /// Starts the lesson's cluster.
     ///
     /// # Errors
     /// The settings are impossible.
-    pub fn new(scene: Scene) -> Result<Self, SceneError> {
-        let run = scene.opening.start(scene.setup.clone(), scene.seed)?;
-        let mut player = Self::on(run, Names::default(), scene);
-        if player.scene.preparation.is_empty() {
+    pub fn new(lesson: Lesson) -> Result<Self, LessonError> {
+        let run = lesson.opening.start(lesson.setup.clone(), lesson.seed)?;
+        let mut player = Self::on(run, Names::default(), lesson);
+        if player.lesson.preparation.is_empty() {
             player.end_preparation()?;
         }
         Ok(player)
@@ -94,7 +94,7 @@ impl ScenePlayer {
 
     /// Plays nothing but console lines, on a run that has begun and with a new console.
     pub(crate) fn of_lines(run: Run, names: Names, lines: Vec<Command>) -> Self {
-        Self::on(run, names, Scene::of_lines(lines))
+        Self::on(run, names, Lesson::of_lines(lines))
     }
 
     /// The run, and the names that were defined.
@@ -107,9 +107,9 @@ impl ScenePlayer {
         &self.console
     }
 
-    fn on(run: Run, names: Names, scene: Scene) -> Self {
+    fn on(run: Run, names: Names, lesson: Lesson) -> Self {
         Self {
-            scene: Rc::new(scene),
+            lesson: Rc::new(lesson),
             start: RunPosition::of(&run),
             run,
             earlier: Vec::new(),
@@ -153,7 +153,7 @@ impl ScenePlayer {
     /// What the views keep in sight at each pause so far; `None` if the lesson has no `focus` line.
     #[must_use]
     pub fn focus(&self) -> Option<&[Named]> {
-        self.scene.has_focus.then_some(&self.focus[..])
+        self.lesson.has_focus.then_some(&self.focus[..])
     }
 
     /// What the learner may do at the pauses so far, by their numbers.
@@ -180,30 +180,30 @@ impl ScenePlayer {
 
     /// The first run, and the lesson as far as it was played.
     #[must_use]
-    pub fn into_played(self) -> (Run, PlayedScene) {
-        let (mut runs, scene) = self.into_runs();
-        (runs.swap_remove(0), scene)
+    pub fn into_played(self) -> (Run, PlayedLesson) {
+        let (mut runs, lesson) = self.into_runs();
+        (runs.swap_remove(0), lesson)
     }
 
     /// Returns all runs and the part of the lesson that has been played. There are several runs if a step has started a new one.
     #[must_use]
-    pub fn into_runs(mut self) -> (Vec<Run>, PlayedScene) {
-        let scene = PlayedScene {
-            title: Text::plain(&self.scene.title),
+    pub fn into_runs(mut self) -> (Vec<Run>, PlayedLesson) {
+        let lesson = PlayedLesson {
+            title: Text::plain(&self.lesson.title),
             intro: self.intro,
             start: self.start,
             steps: self.steps,
             remember: self.remember,
         };
         self.earlier.push(self.run);
-        (self.earlier, scene)
+        (self.earlier, lesson)
     }
 
     /// Plays on until `over_budget` returns true. Returns whether the lesson has ended.
     ///
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
-    pub fn advance(&mut self, over_budget: impl FnMut() -> bool) -> Result<bool, SceneError> {
+    pub fn advance(&mut self, over_budget: impl FnMut() -> bool) -> Result<bool, LessonError> {
         self.advance_to(MAX_TIME_US, over_budget)
     }
 
@@ -215,7 +215,7 @@ impl ScenePlayer {
         &mut self,
         at: Micros,
         over_budget: impl FnMut() -> bool,
-    ) -> Result<bool, SceneError> {
+    ) -> Result<bool, LessonError> {
         self.rating = None;
         let result = self.play(at.min(self.limit), over_budget);
         // What failed after a client command with a typo did so because of it.
@@ -246,7 +246,7 @@ impl ScenePlayer {
     pub fn skip_step(&mut self) {
         self.waiting = None;
         if self.stage == Stage::Step
-            && let Some(step) = self.scene.steps.get(self.steps.len())
+            && let Some(step) = self.lesson.steps.get(self.steps.len())
         {
             self.steps.push(PlayedStep {
                 heading: step.heading.text.clone(),
@@ -271,8 +271,8 @@ impl ScenePlayer {
         &mut self,
         at: Micros,
         mut over_budget: impl FnMut() -> bool,
-    ) -> Result<bool, SceneError> {
-        let scene = Rc::clone(&self.scene);
+    ) -> Result<bool, LessonError> {
+        let lesson = Rc::clone(&self.lesson);
         loop {
             if let Some((line, id)) = self.waiting {
                 let console = &mut self.console;
@@ -281,7 +281,7 @@ impl ScenePlayer {
                     return if self.run.now() < self.limit {
                         Ok(false)
                     } else {
-                        Err(SceneError::new(
+                        Err(LessonError::new(
                             line,
                             "the lesson takes more than 10 minutes of simulated time",
                         ))
@@ -292,11 +292,11 @@ impl ScenePlayer {
             }
             let played = self.steps.len();
             match self.stage {
-                Stage::Preparation => match scene.preparation.get(self.started) {
+                Stage::Preparation => match lesson.preparation.get(self.started) {
                     Some(command) => self.start(command)?,
                     None => self.end_preparation()?,
                 },
-                Stage::Step => match scene.steps.get(played) {
+                Stage::Step => match lesson.steps.get(played) {
                     Some(Step {
                         again: Some(start), ..
                     }) if self.again.is_none() => self.begin_again(start)?,
@@ -305,12 +305,12 @@ impl ScenePlayer {
                         None => self.end_step(step)?,
                     },
                     None => {
-                        let sentence = scene.remember.as_ref();
+                        let sentence = lesson.remember.as_ref();
                         self.remember = sentence.map(|text| self.fill(text)).transpose()?;
                         return Ok(true);
                     }
                 },
-                Stage::Reveal => match &scene.steps[played - 1].question {
+                Stage::Reveal => match &lesson.steps[played - 1].question {
                     Some(question) => match question.reveal.commands.get(self.started) {
                         Some(command) => self.start(command)?,
                         None => self.end_reveal(&question.reveal)?,
@@ -321,9 +321,9 @@ impl ScenePlayer {
         }
     }
 
-    fn start(&mut self, command: &Command) -> Result<(), SceneError> {
+    fn start(&mut self, command: &Command) -> Result<(), LessonError> {
         self.started += 1;
-        let error = |reason: String| SceneError::new(command.line, reason);
+        let error = |reason: String| LessonError::new(command.line, reason);
         if command.is_invitation() {
             self.invited_at = Some(command.line);
             return Ok(());
@@ -331,7 +331,7 @@ impl ScenePlayer {
         let frame = self.run.frame();
         let drawn = self
             .names
-            .draw(&command.text, (self.scene.seed, command.line));
+            .draw(&command.text, (self.lesson.seed, command.line));
         let text = self.names.fill(&drawn, frame).map_err(error)?;
         if let Some(definition) = text.strip_prefix("let ") {
             return self.names.define(definition).map_err(error);
@@ -367,26 +367,26 @@ impl ScenePlayer {
     }
 
     /// If an `invite` waits for its command, offers the actions after the `earlier` ones at the last pause.
-    fn note_invitation(&mut self, earlier: usize) -> Result<(), SceneError> {
+    fn note_invitation(&mut self, earlier: usize) -> Result<(), LessonError> {
         let Some(line) = self.invited_at.take() else {
             return Ok(());
         };
         let has_pause = !self.focus.is_empty() && self.stage != Stage::Preparation;
         if !has_pause || self.again.is_some() {
-            return Err(SceneError::new(line, invitation::NEEDS_PAUSE));
+            return Err(LessonError::new(line, invitation::NEEDS_PAUSE));
         }
         let recorded = &self.run.recording().actions[earlier..];
         let actions = Vec::from_iter(recorded.iter().map(|taken| &taken.action));
         let offer = Invitation::to(&actions, self.run.frame().nodes.len())
-            .ok_or_else(|| SceneError::new(line, invitation::NEEDS_DEED))?;
+            .ok_or_else(|| LessonError::new(line, invitation::NEEDS_DEED))?;
         match self.invitations.insert(self.focus.len() - 1, offer) {
-            Some(_) => Err(SceneError::new(line, invitation::ONLY_ONE)),
+            Some(_) => Err(LessonError::new(line, invitation::ONLY_ONE)),
             None => Ok(()),
         }
     }
 
     /// Fails if a command failed that has to succeed.
-    fn check_status(&mut self, line: usize, id: EntryId) -> Result<(), SceneError> {
+    fn check_status(&mut self, line: usize, id: EntryId) -> Result<(), LessonError> {
         let Some(entry) = self.console.entry(id) else {
             return Ok(());
         };
@@ -398,12 +398,12 @@ impl ScenePlayer {
         if name == "wait"
             && let Some(hint) = sleep_instead(entry)
         {
-            return Err(SceneError::new(line, hint));
+            return Err(LessonError::new(line, hint));
         }
         if is_client && self.mistake.is_none() {
             let mut output = entry.output.iter().map(|printed| &printed.text);
             let mistake = output.find(|text| glassraft_console::is_misunderstood(text));
-            self.mistake = mistake.map(|text| SceneError::new(line, text));
+            self.mistake = mistake.map(|text| LessonError::new(line, text));
         }
         if entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND) {
             return Ok(());
@@ -412,12 +412,12 @@ impl ScenePlayer {
             self.rating =
                 glassraft_console::rate_failure(&entry.line, &self.run, self.console.observer());
         }
-        Err(SceneError::new(line, messages(entry)))
+        Err(LessonError::new(line, messages(entry)))
     }
 
     /// Begins the run anew, with the same random numbers, for the next step.
-    fn begin_again(&mut self, (setup, opening): &(Setup, Opening)) -> Result<(), SceneError> {
-        let run = opening.start(setup.clone(), self.scene.seed)?;
+    fn begin_again(&mut self, (setup, opening): &(Setup, Opening)) -> Result<(), LessonError> {
+        let run = opening.start(setup.clone(), self.lesson.seed)?;
         let earlier = std::mem::replace(&mut self.run, run);
         // All runs of a lesson share one time limit.
         self.limit = self.limit.saturating_sub(earlier.now());
@@ -427,12 +427,12 @@ impl ScenePlayer {
         Ok(())
     }
 
-    fn end_preparation(&mut self) -> Result<(), SceneError> {
+    fn end_preparation(&mut self) -> Result<(), LessonError> {
         self.note_invitation(self.run.recording().actions.len())?;
         let start = RunPosition::of(&self.run);
         if self.earlier.is_empty() {
             self.start = start;
-            self.intro = self.fill_all(&self.scene.intro)?;
+            self.intro = self.fill_all(&self.lesson.intro)?;
         } else {
             self.again = Some(start);
         }
@@ -440,7 +440,7 @@ impl ScenePlayer {
         Ok(())
     }
 
-    fn end_step(&mut self, step: &Step) -> Result<(), SceneError> {
+    fn end_step(&mut self, step: &Step) -> Result<(), LessonError> {
         let part = self.played_part(&step.part)?;
         let question = match &step.question {
             None => None,
@@ -469,7 +469,7 @@ impl ScenePlayer {
         Ok(())
     }
 
-    fn end_reveal(&mut self, part: &Part) -> Result<(), SceneError> {
+    fn end_reveal(&mut self, part: &Part) -> Result<(), LessonError> {
         let reveal = self.played_part(part)?;
         self.note_focus(part)?;
         let step = self.steps.last_mut();
@@ -480,7 +480,7 @@ impl ScenePlayer {
         Ok(())
     }
 
-    fn note_focus(&mut self, part: &Part) -> Result<(), SceneError> {
+    fn note_focus(&mut self, part: &Part) -> Result<(), LessonError> {
         // An `invite` at the end of a part has no command.
         self.note_invitation(self.run.recording().actions.len())?;
         let named = Named::declared(&part.focus, &self.names, self.run.frame())?;
@@ -497,7 +497,7 @@ impl ScenePlayer {
         }
     }
 
-    fn played_part(&self, part: &Part) -> Result<PlayedPart, SceneError> {
+    fn played_part(&self, part: &Part) -> Result<PlayedPart, LessonError> {
         let entries = self.shown.iter().filter_map(|id| self.console.entry(*id));
         Ok(PlayedPart {
             text: self.fill_all(&part.text)?,
@@ -508,21 +508,21 @@ impl ScenePlayer {
         })
     }
 
-    fn fill_all(&self, texts: &[LocatedText]) -> Result<Vec<Text>, SceneError> {
+    fn fill_all(&self, texts: &[LocatedText]) -> Result<Vec<Text>, LessonError> {
         texts.iter().map(|text| self.fill(text)).collect()
     }
 
     fn fill_reasons(
         &self,
         reasons: &[Option<LocatedText>],
-    ) -> Result<Vec<Option<Text>>, SceneError> {
+    ) -> Result<Vec<Option<Text>>, LessonError> {
         let reasons = reasons.iter().map(Option::as_ref);
         let fill = |reason: Option<&LocatedText>| reason.map(|text| self.fill(text)).transpose();
         reasons.map(fill).collect()
     }
 
     /// A text with the facts of the present moment.
-    fn fill(&self, text: &LocatedText) -> Result<Text, SceneError> {
+    fn fill(&self, text: &LocatedText) -> Result<Text, LessonError> {
         self.names.fill_located(text, self.run.frame())
     }
 }

@@ -4,14 +4,14 @@ use std::fmt;
 
 /// Why a lesson cannot be read or played.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SceneError {
+pub struct LessonError {
     /// The line of the file, from 1.
     pub line: usize,
     /// The error.
     pub reason: String,
 }
 
-impl SceneError {
+impl LessonError {
     pub(crate) fn new(line: usize, reason: impl Into<String>) -> Self {
         Self {
             line,
@@ -20,10 +20,10 @@ impl SceneError {
     }
 }
 
-impl fmt::Display for SceneError {
+impl fmt::Display for LessonError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}: {}", self.line, self.reason)
     }
 }
 
-impl std::error::Error for SceneError {}
+impl std::error::Error for LessonError {}

@@ -24,7 +24,7 @@ struct Input {
 
 /// What has been observed in the run of a question on timing: who led when, and the steps and messages that decided it.
 #[derive(Default)]
-pub(super) struct Watch {
+pub(super) struct Observation {
     pub(super) reigns: Vec<Reign>,
     pub(super) steps: Vec<Step>,
     pub(super) flights: Vec<Flight>,
@@ -44,17 +44,17 @@ pub(super) struct Watch {
     states: BTreeMap<Vec<u64>, Micros>,
 }
 
-impl Watch {
+impl Observation {
     /// Observes at most about `max_elections` elections.
     pub(super) fn run(timing: &Timing, max_elections: usize) -> Result<(Self, End), Wording> {
         let mut run = timing.run()?;
-        let mut watch = Self::default();
+        let mut observation = Self::default();
         let leaders = run
             .frame()
             .nodes
             .iter()
             .filter(|own| own.role() == Some(Role::Leader));
-        watch.reigns.extend(leaders.map(|own| reign(own, 0)));
+        observation.reigns.extend(leaders.map(|own| reign(own, 0)));
         let slowest = timing
             .links
             .values()
@@ -63,58 +63,63 @@ impl Watch {
         // Within this time, a leader hears the replies to its next heartbeats.
         let settling_us = 2 * slowest + timing.heartbeat_us();
         for (id, event) in run.trace().since(EventId(0)) {
-            watch.note_traffic(id.0, event, false);
+            observation.note_traffic(id.0, event, false);
         }
         for (at_us, node) in timing.schedule() {
             while run.next_at().is_some_and(|next| next <= at_us) {
-                if !watch.has_room(&run, max_elections) {
-                    return Ok((watch, End::Open));
+                if !observation.has_room(&run, max_elections) {
+                    return Ok((observation, End::Open));
                 }
-                watch.instant(&mut run, at_us);
+                observation.instant(&mut run, at_us);
                 check_timers(timing, run.frame())?;
             }
             run.advance(at_us);
-            watch.crash(&mut run, node)?;
+            observation.crash(&mut run, node)?;
         }
-        let last_crash_us = watch.now;
+        let last_crash_us = observation.now;
         let mut calm = None;
-        let is_quiet_start = timing.crashes.is_empty() && watch.reigns.is_empty();
+        let is_quiet_start = timing.crashes.is_empty() && observation.reigns.is_empty();
         let mut hopeless = if is_quiet_start {
             obstacle(timing, run.frame())
         } else {
             None
         };
-        while watch.has_room(&run, max_elections) && watch.instant(&mut run, Micros::MAX) {
+        while observation.has_room(&run, max_elections)
+            && observation.instant(&mut run, Micros::MAX)
+        {
             let frame = run.frame();
             check_timers(timing, frame)?;
             let holds = is_stable(timing, frame)
                 .then_some(End::Stable)
                 .or_else(|| is_shielded(timing, frame).then_some(End::Shielded));
             if std::mem::replace(&mut calm, holds) != holds || holds.is_none() {
-                watch.unsettled_us = watch.now;
+                observation.unsettled_us = observation.now;
             }
             // By then, all that a crashed node or a former leader has sent has arrived.
-            let vacant_us = watch
+            let vacant_us = observation
                 .reigns
                 .iter()
                 .try_fold(last_crash_us, |latest, led| Some(latest.max(led.until_us?)));
-            let attempt = vacant_us.and_then(|us| watch.steps.iter().find(|step| step.at_us > us));
-            let has_tried = attempt.is_some_and(|first| watch.now >= first.at_us + 2 * slowest);
+            let attempt =
+                vacant_us.and_then(|us| observation.steps.iter().find(|step| step.at_us > us));
+            let has_tried =
+                attempt.is_some_and(|first| observation.now >= first.at_us + 2 * slowest);
             if has_tried {
                 hopeless = obstacle(timing, frame);
             }
-            let end = if holds.is_some() && watch.now > watch.unsettled_us + settling_us {
+            let end = if holds.is_some() && observation.now > observation.unsettled_us + settling_us
+            {
                 holds
             } else if hopeless.is_some() && has_tried {
                 hopeless
             } else {
-                watch.repetition(timing, frame)
+                observation.repetition(timing, frame)
             };
             if let Some(end) = end {
-                return Ok((watch, hopeless.unwrap_or(end)));
+                return Ok((observation, hopeless.unwrap_or(end)));
             }
         }
-        Ok((watch, hopeless.unwrap_or(End::Open)))
+        Ok((observation, hopeless.unwrap_or(End::Open)))
     }
 
     fn has_room(&self, run: &Run, max_elections: usize) -> bool {

@@ -1,4 +1,4 @@
-//! What a student has done, in a few words for each deed.
+//! What a student has done, in a few words for each action.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,26 +17,26 @@ use glassraft_world::{
 
 use super::prepare::PreparedTask;
 
-/// The longest key, value or command in the text of a deed.
+/// The longest key, value or command in the text of a student's action.
 const MAX_QUOTED_CHARS: usize = 32;
 
-/// The maximum number of actions in one deed: one for each direction of each link.
+/// The maximum number of recorded actions in one of a student's: one for each direction of each link.
 const MAX_GROUP: usize = MAX_NODES as usize * (MAX_NODES as usize - 1);
 
-/// Something that a student has done: a click or a command. `cut n3` is one deed, though it changes eight links.
+/// Something that a student has done: a click or a command. `cut n3` is one action, though it changes eight links.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deed {
-    /// The moment just after the deed.
+pub struct StudentAction {
+    /// The moment just after the action.
     pub moment: Position,
-    /// The deed in words, such as `crash n4` or `write emma at n1`.
+    /// The action in words, such as `crash n4` or `write emma at n1`.
     pub text: String,
     /// For a request that has ended: whether it succeeded, and what the client heard.
     pub outcome: Option<(bool, String)>,
 }
 
-/// The texts of the deeds in a run of a task. Nothing is played.
+/// The texts of the actions in a run of a task. Nothing is played.
 #[must_use]
-pub fn deeds_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
+pub fn student_actions_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
     let mut teller = Teller::new(recording.setup.system);
     let mut texts = Vec::new();
     for (index, recorded) in recording.actions.iter().enumerate() {
@@ -55,9 +55,9 @@ pub fn deeds_of(recording: &Recording, task: &PreparedTask) -> Vec<String> {
 
 /// The words for an action.
 #[derive(Debug)]
-pub(super) struct DeedText {
+pub(super) struct ActionText {
     pub(super) text: String,
-    /// Whether the action belongs to the deed before it. Then the text is that of both.
+    /// Whether the recorded action belongs to the student's action before it. Then the text is that of both.
     pub(super) extends_last: bool,
 }
 
@@ -69,7 +69,7 @@ pub(super) struct Teller {
     last_program: Option<u64>,
     /// The sessions that talk to the node beside which they run.
     sessions: BTreeMap<RequestId, NodeId>,
-    /// The actions of the last deed.
+    /// The recorded actions that make up the student's last one.
     group: Vec<RecordedAction>,
 }
 
@@ -84,7 +84,7 @@ impl Teller {
     }
 
     /// The words for the next action; `None` for what a client does by itself, such as closing a stream.
-    pub(super) fn tell(&mut self, recorded: &RecordedAction) -> Option<DeedText> {
+    pub(super) fn tell(&mut self, recorded: &RecordedAction) -> Option<ActionText> {
         let last = if self.group.len() < MAX_GROUP {
             self.group.last()
         } else {
@@ -103,7 +103,7 @@ impl Teller {
             }
             fault(&recorded.action, &self.group)?
         };
-        Some(DeedText { text, extends_last })
+        Some(ActionText { text, extends_last })
     }
 
     fn client(&mut self, action: &Action) -> Option<String> {
@@ -111,7 +111,7 @@ impl Teller {
             Action::WithToken { action: inner, .. } | Action::External { action: inner, .. } => {
                 return self.client(inner);
             }
-            // Commands list the members by themselves to look up a member's ID, so this request is not a deed of the student.
+            // Commands list the members by themselves to look up a member's ID, so this request is not an action of the student.
             Action::Request {
                 request: Request::MemberList(_),
                 ..
@@ -199,7 +199,7 @@ fn asked(request: &Request) -> String {
     }
 }
 
-/// The words for an action that is not a client's. `group` has all actions of its deed.
+/// The words for an action that is not a client's. `group` has all that the same click or command has recorded.
 fn fault(action: &Action, group: &[RecordedAction]) -> Option<String> {
     let nodes = || {
         let all: Vec<NodeId> = group.iter().map(|each| each.action.node()).collect();

@@ -22,7 +22,7 @@ pub struct Pause {
 
 /// A lesson whose texts have the facts of its run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PlayedScene {
+pub struct PlayedLesson {
     pub title: Text,
     /// The text before the first step.
     pub intro: Vec<Text>,
@@ -34,7 +34,7 @@ pub struct PlayedScene {
     pub remember: Option<Text>,
 }
 
-impl PlayedScene {
+impl PlayedLesson {
     /// All pauses, in their order: one a step, and another one after the answer to a question.
     #[must_use]
     pub fn pauses(&self) -> Vec<Pause> {

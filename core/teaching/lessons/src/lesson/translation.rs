@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use super::markdown::line_of_text;
 use super::names::fill_spans;
-use super::parse::Scene;
-use super::played_scene::PlayedScene;
+use super::parse::Lesson;
+use super::played_lesson::PlayedLesson;
 use super::text::{Origin, Span, Text};
 
 /// What stands in place of the texts of one file.
@@ -63,7 +63,7 @@ impl Translation {
     }
 }
 
-impl Scene {
+impl Lesson {
     /// All texts of the lesson that a translation can replace.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
@@ -87,7 +87,7 @@ impl Scene {
     }
 }
 
-impl PlayedScene {
+impl PlayedLesson {
     /// Translates all texts of the lesson.
     pub fn translate(&mut self, translation: &Translation) {
         let mut all = vec![&mut self.title];

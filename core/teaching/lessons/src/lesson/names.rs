@@ -14,7 +14,7 @@ use glassraft_base::NodeId;
 use glassraft_console::notation;
 use glassraft_run::{Frame, NodeFrame};
 
-use super::SceneError;
+use super::LessonError;
 use super::markdown::LocatedText;
 use super::renaming::Renaming;
 use super::text::{Origin, Span, Text};
@@ -121,7 +121,7 @@ impl Names {
         &self,
         located: &LocatedText,
         frame: &Frame,
-    ) -> Result<Text, SceneError> {
+    ) -> Result<Text, LessonError> {
         let written = located.text.spans.clone();
         let mut facts = BTreeMap::new();
         let filled = fill_spans::<String>(&written, &self.renaming, |name| {
@@ -133,7 +133,7 @@ impl Names {
             })
         });
         Ok(Text {
-            spans: filled.map_err(|reason| SceneError::new(located.line, reason))?,
+            spans: filled.map_err(|reason| LessonError::new(located.line, reason))?,
             origin: Some(Rc::new(Origin {
                 written,
                 facts,

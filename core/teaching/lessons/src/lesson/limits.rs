@@ -2,9 +2,9 @@
 
 use glassraft_maelstrom::figures::Figure;
 
-use super::parse::Scene;
+use super::parse::Lesson;
 
-impl Scene {
+impl Lesson {
     /// Whether a condition in the console lines of the lesson limits this figure, as `expect max-latency < 600ms` does.
     #[must_use]
     pub fn limits(&self, figure: Figure) -> bool {

@@ -6,7 +6,7 @@ use glassraft_run::Run;
 use glassraft_world::orders::Order;
 use glassraft_world::{Setup, SystemKind};
 
-use super::SceneError;
+use super::LessonError;
 
 /// The setting that holds a table.
 pub(crate) const LOGS: &str = "logs";
@@ -21,10 +21,10 @@ pub(crate) struct Opening {
 
 impl Opening {
     /// Reads the table that begins in a line of the file.
-    pub(crate) fn read_table(&mut self, line: usize, text: &str) -> Result<(), SceneError> {
+    pub(crate) fn read_table(&mut self, line: usize, text: &str) -> Result<(), LessonError> {
         let located = |start: &str, error: TableError| {
             let offset = error.place().map_or(0, |(row, _)| row - 1);
-            SceneError::new(line + offset, format!("{start}: {error}"))
+            LessonError::new(line + offset, format!("{start}: {error}"))
         };
         let table: Table = text
             .parse()
@@ -58,14 +58,14 @@ impl Opening {
         Ok(())
     }
 
-    pub(crate) fn start(&self, setup: Setup, seed: u64) -> Result<Run, SceneError> {
+    pub(crate) fn start(&self, setup: Setup, seed: u64) -> Result<Run, LessonError> {
         let mut run =
-            Run::new(setup, seed).map_err(|error| SceneError::new(1, error.to_string()))?;
+            Run::new(setup, seed).map_err(|error| LessonError::new(1, error.to_string()))?;
         if run.setup().system == SystemKind::Raft {
             let settings = self.settings.changes().into_iter().map(Order::Set);
             for order in settings.chain(self.table.iter().map(|(load, _)| load.clone())) {
                 run.act(order.action())
-                    .map_err(|error| SceneError::new(1, error.to_string()))?;
+                    .map_err(|error| LessonError::new(1, error.to_string()))?;
             }
         }
         Ok(run)

@@ -4,7 +4,7 @@ use glassraft_world::SystemKind;
 
 /// A view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Picture {
+pub enum ViewKind {
     /// The nodes with their links and catalogs.
     #[default]
     Cluster,
@@ -16,7 +16,7 @@ pub enum Picture {
     Roles,
 }
 
-impl Picture {
+impl ViewKind {
     /// All views.
     pub const ALL: &'static [Self] = &[Self::Cluster, Self::Logs, Self::Sequence, Self::Roles];
 

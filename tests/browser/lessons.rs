@@ -1,4 +1,4 @@
-//! Scenes on the page: playing, answering, leaving and returning.
+//! Lessons on the page: playing, answering, leaving and returning.
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
@@ -6,18 +6,18 @@ use serde_json::Value;
 use crate::keyboard::press;
 use crate::page::{EVENT, Page, with_page};
 
-/// A value of the scene's panel, for example `pause`.
-pub(crate) fn scene(page: &Page, name: &str) -> Result<String> {
-    let expression = format!("document.querySelector('[data-testid=\"scene\"]')?.dataset.{name}");
+/// A value of the lesson's panel, for example `pause`.
+pub(crate) fn lesson(page: &Page, name: &str) -> Result<String> {
+    let expression = format!("document.querySelector('[data-testid=\"lesson\"]')?.dataset.{name}");
     let value = page.session().eval(&expression)?;
-    value.as_str().map(str::to_owned).context("no scene")
+    value.as_str().map(str::to_owned).context("no lesson")
 }
 
-/// Waits until the scene waits at a pause, counted from 1.
+/// Waits until the lesson waits at a pause, counted from 1.
 pub(crate) fn wait_for_pause(page: &Page, pause: usize) -> Result<()> {
-    let data = "document.querySelector('[data-testid=\"scene\"]')?.dataset";
+    let data = "document.querySelector('[data-testid=\"lesson\"]')?.dataset";
     page.wait_for(
-        &format!("the scene at pause {pause}"),
+        &format!("the lesson at pause {pause}"),
         &format!(
             "{data}?.pause === '{pause}' && {data}.arrived === 'true' && {data}.left === 'false'"
         ),
@@ -38,12 +38,12 @@ fn count(page: &Page, selector: &str) -> Result<Value> {
     page.session().eval(&expression)
 }
 
-/// Plays a scene to its last pause by the space bar.
+/// Plays a lesson to its last pause by the space bar.
 fn play(topic: &str, name: &str) -> Result<()> {
     with_page(name, "", |page| {
-        page.open_scene(topic, name)?;
+        page.open_lesson(topic, name)?;
         wait_for_pause(page, 1)?;
-        let pauses = scene(page, "pauses")?.parse()?;
+        let pauses = lesson(page, "pauses")?.parse()?;
         for pause in 1..=pauses {
             wait_for_pause(page, pause)?;
             press(page, " ")?;
@@ -70,14 +70,14 @@ fn the_leader_dies_plays_to_its_end() -> Result<()> {
 }
 
 #[test]
-fn the_address_holds_a_scene_from_a_file() -> Result<()> {
+fn the_address_holds_a_lesson_from_a_file() -> Result<()> {
     let text =
         "---\ntitle: Mine\n---\n\n## First\n\n```console\nuntil leader\nexpect leader\n```\n";
-    let file = std::env::temp_dir().join(format!("glassraft-scene-{}.md", std::process::id()));
+    let file = std::env::temp_dir().join(format!("glassraft-lesson-{}.md", std::process::id()));
     std::fs::write(&file, text)?;
-    let result = with_page("own-scene", "", |page| {
+    let result = with_page("own-lesson", "", |page| {
         page.go_to("teach")?;
-        let input = "[data-testid=\"scene-file\"]";
+        let input = "[data-testid=\"lesson-file\"]";
         page.session()
             .type_into(input, &file.display().to_string())?;
         wait_for_pause(page, 1)?;
@@ -98,7 +98,7 @@ fn a_question_is_answered_before_the_run_shows_the_answer() -> Result<()> {
             "the answer is shown at once"
         );
         page.click("answer-2")?;
-        page.click("scene-next")?;
+        page.click("lesson-next")?;
         wait_for_pause(page, 4)?;
         ensure!(
             count(page, ".question .right")? == 1,
@@ -108,7 +108,7 @@ fn a_question_is_answered_before_the_run_shows_the_answer() -> Result<()> {
             count(page, ".question .guess")? == 1,
             "the guess is not marked"
         );
-        page.click("scene-back")?;
+        page.click("lesson-back")?;
         wait_for_pause(page, 3)
     })
 }
@@ -120,10 +120,10 @@ fn the_large_button_shows_no_answer_without_a_guess() -> Result<()> {
         "#scene=minority-cannot-write&pause=3",
         |page| {
             wait_for_pause(page, 3)?;
-            page.click("scene-next")?;
+            page.click("lesson-next")?;
             page.two_frames()?;
-            ensure!(scene(page, "pause")? == "3", "the answer is shown");
-            page.click("scene-reveal")?;
+            ensure!(lesson(page, "pause")? == "3", "the answer is shown");
+            page.click("lesson-reveal")?;
             wait_for_pause(page, 4)
         },
     )
@@ -131,17 +131,17 @@ fn the_large_button_shows_no_answer_without_a_guess() -> Result<()> {
 
 #[test]
 fn an_action_leaves_the_script_and_a_button_returns() -> Result<()> {
-    with_page("left-scene", "#scene=the-leader-dies&pause=4", |page| {
+    with_page("left-lesson", "#scene=the-leader-dies&pause=4", |page| {
         wait_for_pause(page, 4)?;
         let event = page.event()?;
         let leader = page.leader_after(0)?;
         page.click(&format!("node-{}", leader.id))?;
         page.wait_until_crashed(leader.id, true)?;
-        ensure!(scene(page, "left")? == "true");
-        page.click("scene-next")?;
+        ensure!(lesson(page, "left")? == "true");
+        page.click("lesson-next")?;
         wait_for_pause(page, 4)?;
         page.wait_until_crashed(leader.id, false)?;
-        ensure!(page.event()? == event, "the scene is at another moment");
+        ensure!(page.event()? == event, "the lesson is at another moment");
         Ok(())
     })
 }

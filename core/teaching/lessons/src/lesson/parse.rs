@@ -13,10 +13,10 @@ use super::command::{Command, commands, take_picture};
 use super::markdown::{self, Answer, Block, BlockKind, LocatedText};
 use super::opening::Opening;
 use super::settings::{Header, change_start, read_systems};
-use super::{Picture, SceneError};
+use super::{LessonError, ViewKind};
 
 /// The longest lesson, in bytes.
-pub const MAX_SCENE_BYTES: usize = 64 * 1024;
+pub const MAX_LESSON_BYTES: usize = 64 * 1024;
 
 /// The maximum number of steps in a lesson.
 pub(super) const MAX_STEPS: usize = 40;
@@ -26,7 +26,7 @@ const MAX_ANSWERS: usize = 8;
 
 /// A lesson that was read, but not played.
 #[derive(Debug)]
-pub struct Scene {
+pub struct Lesson {
     pub(super) title: String,
     pub(super) minutes: u32,
     /// The sections of the Raft paper that the lesson covers.
@@ -43,7 +43,7 @@ pub struct Scene {
     /// Whether the programs know their nodes as n0, n1 …, as with Maelstrom's `--node-count`.
     pub counts_from_zero: bool,
     /// The view at the start.
-    pub(super) picture: Option<Picture>,
+    pub(super) picture: Option<ViewKind>,
     is_for_beginners: bool,
     /// Whether any step has a `focus` line.
     pub(super) has_focus: bool,
@@ -74,7 +74,7 @@ pub(super) struct Part {
     /// The `focus` lines, which are read at the pause instead of being run.
     pub(super) focus: Vec<Command>,
     /// The view from this part on.
-    pub(super) picture: Option<Picture>,
+    pub(super) picture: Option<ViewKind>,
     /// The experiment whose chart takes the place of the view at this pause alone.
     pub(super) chart: Option<Experiment>,
 }
@@ -92,12 +92,12 @@ pub(super) struct ParsedQuestion {
     pub(super) reveal: Part,
 }
 
-impl Scene {
+impl Lesson {
     /// Reads a lesson, to play it on its first system.
     ///
     /// # Errors
     /// The first line that a lesson cannot have, or what is missing.
-    pub fn parse(source: &str) -> Result<Self, SceneError> {
+    pub fn parse(source: &str) -> Result<Self, LessonError> {
         Self::parse_on(source, None)
     }
 
@@ -105,14 +105,14 @@ impl Scene {
     ///
     /// # Errors
     /// The first line that a lesson cannot have, or what is missing.
-    pub fn parse_on(source: &str, system: Option<SystemKind>) -> Result<Self, SceneError> {
-        if source.len() > MAX_SCENE_BYTES {
-            let reason = format!("a lesson can be at most {MAX_SCENE_BYTES} bytes long");
-            return Err(SceneError::new(1, reason));
+    pub fn parse_on(source: &str, system: Option<SystemKind>) -> Result<Self, LessonError> {
+        if source.len() > MAX_LESSON_BYTES {
+            let reason = format!("a lesson can be at most {MAX_LESSON_BYTES} bytes long");
+            return Err(LessonError::new(1, reason));
         }
         let source = clean_text(source);
         let source = &*with_plain_blanks(&source);
-        let mut scene = Self::of_lines(Vec::new());
+        let mut lesson = Self::of_lines(Vec::new());
         let is_settings = |block: &Block| matches!(block.kind, BlockKind::Settings(_));
         let blocks = markdown::blocks(source);
         let has_settings = match &blocks {
@@ -121,33 +121,35 @@ impl Scene {
             Err(error) => source.starts_with("---") && error.line > 1,
         };
         if !has_settings {
-            return Err(SceneError::new(1, NO_SETTINGS));
+            return Err(LessonError::new(1, NO_SETTINGS));
         }
         for block in blocks? {
             let is_settings = is_settings(&block);
-            scene.add(block)?;
+            lesson.add(block)?;
             if is_settings {
-                let system = system.unwrap_or(scene.systems[0]);
-                scene.setup = scene.setup_of(system);
+                let system = system.unwrap_or(lesson.systems[0]);
+                lesson.setup = lesson.setup_of(system);
             }
         }
-        if scene.title.is_empty() {
-            return Err(SceneError::new(1, NO_TITLE));
+        if lesson.title.is_empty() {
+            return Err(LessonError::new(1, NO_TITLE));
         }
-        if scene.steps.is_empty() {
-            return Err(SceneError::new(
+        if lesson.steps.is_empty() {
+            return Err(LessonError::new(
                 1,
                 "a lesson needs at least one step: `## Heading'",
             ));
         }
-        scene.steps.iter().try_for_each(Step::check)?;
-        scene.read_restarts()?;
-        match (system, scene.setup.system) {
-            (Some(SystemKind::Maelstrom), _) if !scene.systems.contains(&SystemKind::Maelstrom) => {
-                Err(SceneError::new(1, NOT_FOR_PROGRAMS))
+        lesson.steps.iter().try_for_each(Step::check)?;
+        lesson.read_restarts()?;
+        match (system, lesson.setup.system) {
+            (Some(SystemKind::Maelstrom), _)
+                if !lesson.systems.contains(&SystemKind::Maelstrom) =>
+            {
+                Err(LessonError::new(1, NOT_FOR_PROGRAMS))
             }
-            (None, SystemKind::Maelstrom) => Err(SceneError::new(1, NEEDS_PROGRAM)),
-            _ => Ok(scene),
+            (None, SystemKind::Maelstrom) => Err(LessonError::new(1, NEEDS_PROGRAM)),
+            _ => Ok(lesson),
         }
     }
 
@@ -182,7 +184,7 @@ impl Scene {
 
     /// The systems that the lesson can play on.
     #[must_use]
-    pub fn system_kinds(&self) -> &[SystemKind] {
+    pub fn systems(&self) -> &[SystemKind] {
         &self.systems
     }
 
@@ -264,7 +266,7 @@ impl Scene {
         self.remember = header.remember;
     }
 
-    fn add(&mut self, block: Block) -> Result<(), SceneError> {
+    fn add(&mut self, block: Block) -> Result<(), LessonError> {
         let Block { line, kind } = block;
         let is_heading = matches!(kind, BlockKind::Heading(..));
         let system = self.setup.system;
@@ -281,7 +283,7 @@ impl Scene {
             (BlockKind::Heading(HeadingLevel::H2, heading), _) => {
                 if self.steps.len() == MAX_STEPS {
                     let reason = format!("a lesson can have at most {MAX_STEPS} steps");
-                    return Err(SceneError::new(line, reason));
+                    return Err(LessonError::new(line, reason));
                 }
                 self.only = None;
                 self.steps.push(Step {
@@ -299,7 +301,10 @@ impl Scene {
                 };
             }
             (BlockKind::Heading(..), _) => {
-                return Err(SceneError::new(line, "a step must begin with `## Heading'"));
+                return Err(LessonError::new(
+                    line,
+                    "a step must begin with `## Heading'",
+                ));
             }
             (BlockKind::Paragraph(text), None) => self.intro.push(text),
             (BlockKind::Paragraph(text), Some(step)) => step.last_part().text.push(text),
@@ -317,23 +322,23 @@ impl Scene {
             (BlockKind::Console(lines), None) => {
                 let all = commands(system, line + 1, &lines);
                 if let Some(early) = all.iter().find(|command| command.focus().is_some()) {
-                    return Err(SceneError::new(early.line, FOCUS_NEEDS_STEP));
+                    return Err(LessonError::new(early.line, FOCUS_NEEDS_STEP));
                 }
                 if let Some(early) = all.iter().find(|command| command.chart().is_some()) {
-                    return Err(SceneError::new(early.line, CHART_NEEDS_STEP));
+                    return Err(LessonError::new(early.line, CHART_NEEDS_STEP));
                 }
                 self.preparation
                     .extend(take_picture(all, system, &mut self.picture)?);
             }
             (BlockKind::Answers(answers), Some(step)) => step.ask(line, answers)?,
             (BlockKind::Settings(_), Some(_)) => {
-                return Err(SceneError::new(
+                return Err(LessonError::new(
                     line,
                     "settings belong at the start of the file",
                 ));
             }
             (BlockKind::Answers(_), None) => {
-                return Err(SceneError::new(
+                return Err(LessonError::new(
                     line,
                     "a question must be inside a step, which begins with `## Heading'",
                 ));
@@ -343,7 +348,7 @@ impl Scene {
     }
 
     /// Reads the lines with which a step begins the run anew.
-    fn read_restarts(&mut self) -> Result<(), SceneError> {
+    fn read_restarts(&mut self) -> Result<(), LessonError> {
         let can_restart = self.systems.len() == 1 && self.systems[0] != SystemKind::Maelstrom;
         for (index, step) in self.steps.iter_mut().enumerate() {
             let reveal = step
@@ -355,7 +360,7 @@ impl Scene {
             let Some((at, command, settings)) = found else {
                 continue;
             };
-            let error = |reason: String| SceneError::new(command.line, reason);
+            let error = |reason: String| LessonError::new(command.line, reason);
             if index == 0 || at > 0 {
                 return Err(error(AGAIN_COMES_FIRST.to_owned()));
             }
@@ -423,18 +428,18 @@ impl Part {
         &mut self,
         commands: &mut Vec<Command>,
         systems: &[SystemKind],
-    ) -> Result<(), SceneError> {
+    ) -> Result<(), LessonError> {
         for (line, typed) in commands
             .iter()
             .filter_map(|it| Some((it.line, it.chart()?)))
         {
             if systems.len() > 1 || systems == [SystemKind::Maelstrom] {
-                return Err(SceneError::new(line, CHART_NEEDS_ONE_SYSTEM));
+                return Err(LessonError::new(line, CHART_NEEDS_ONE_SYSTEM));
             }
             let experiment =
-                read_experiment(typed).map_err(|reason| SceneError::new(line, reason))?;
+                read_experiment(typed).map_err(|reason| LessonError::new(line, reason))?;
             if self.chart.replace(experiment).is_some() {
-                return Err(SceneError::new(line, "a pause can show only one chart"));
+                return Err(LessonError::new(line, "a pause can show only one chart"));
             }
         }
         commands.retain(|command| command.chart().is_none());
@@ -458,13 +463,13 @@ impl Step {
     }
 
     /// Turns the last paragraph into a question with these answers.
-    fn ask(&mut self, line: usize, answers: Vec<Answer>) -> Result<(), SceneError> {
+    fn ask(&mut self, line: usize, answers: Vec<Answer>) -> Result<(), LessonError> {
         if self.question.is_some() {
-            return Err(SceneError::new(line, "a step can ask only one question"));
+            return Err(LessonError::new(line, "a step can ask only one question"));
         }
         let right = right_answer(line, &answers)?;
         let Some(text) = self.part.text.pop() else {
-            return Err(SceneError::new(
+            return Err(LessonError::new(
                 line,
                 "the answers must be preceded by a question",
             ));
@@ -484,7 +489,7 @@ impl Step {
     }
 
     /// Checks that the step proves what it says, by an assertion or by the trials of a chart.
-    fn check(&self) -> Result<(), SceneError> {
+    fn check(&self) -> Result<(), LessonError> {
         let mut commands = self.parts().flat_map(|part| &part.commands);
         if commands.any(|command| command.name() == "expect")
             || self.parts().any(|part| part.chart.is_some())
@@ -492,16 +497,16 @@ impl Step {
             Ok(())
         } else {
             let reason = "the step checks nothing; it needs an `expect' line";
-            Err(SceneError::new(self.heading.line, reason))
+            Err(LessonError::new(self.heading.line, reason))
         }
     }
 }
 
 /// The index of the one answer that is marked as correct, in the list that begins in this line.
-pub(crate) fn right_answer(line: usize, answers: &[Answer]) -> Result<usize, SceneError> {
+pub(crate) fn right_answer(line: usize, answers: &[Answer]) -> Result<usize, LessonError> {
     if !(2..=MAX_ANSWERS).contains(&answers.len()) {
         let reason = format!("a question needs 2 to {MAX_ANSWERS} answers");
-        return Err(SceneError::new(line, reason));
+        return Err(LessonError::new(line, reason));
     }
     let marked: Vec<usize> = (0..)
         .zip(answers)
@@ -514,7 +519,7 @@ pub(crate) fn right_answer(line: usize, answers: &[Answer]) -> Result<usize, Sce
             2 => "two answers are marked as correct",
             _ => "several answers are marked as correct",
         };
-        return Err(SceneError::new(line, reason));
+        return Err(LessonError::new(line, reason));
     };
     Ok(right)
 }

@@ -10,7 +10,7 @@ use pulldown_cmark::{
     CodeBlockKind, Event, HeadingLevel, OffsetIter, Options, Parser, Tag, TagEnd,
 };
 
-use super::SceneError;
+use super::LessonError;
 use super::text::{Span, SpanStyle, Text};
 
 /// A text of the file, with its line.
@@ -50,7 +50,7 @@ pub(crate) struct Answer {
 }
 
 /// Reads a file block by block.
-pub(crate) fn blocks(source: &str) -> Result<Vec<Block>, SceneError> {
+pub(crate) fn blocks(source: &str) -> Result<Vec<Block>, LessonError> {
     let mut reader = Reader::new(source, LESSON);
     let mut blocks = Vec::new();
     while let Some((event, range)) = reader.events.next() {
@@ -117,7 +117,7 @@ impl<'a> Reader<'a> {
         &self,
         event: &Event<'_>,
         range: &Range<usize>,
-    ) -> Result<T, SceneError> {
+    ) -> Result<T, LessonError> {
         let what = match event {
             Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => "HTML",
             Event::Start(Tag::Image { .. }) => "images",
@@ -132,13 +132,13 @@ impl<'a> Reader<'a> {
             Event::Rule => "horizontal rules",
             _ => "this kind of Markdown",
         };
-        Err(SceneError::new(
+        Err(LessonError::new(
             self.line(range),
             format!("a {} cannot contain {what}", self.noun),
         ))
     }
 
-    fn block(&mut self, event: Event<'a>, range: &Range<usize>) -> Result<BlockKind, SceneError> {
+    fn block(&mut self, event: Event<'a>, range: &Range<usize>) -> Result<BlockKind, LessonError> {
         Ok(match event {
             Event::Start(Tag::MetadataBlock(_)) => BlockKind::Settings(self.plain()),
             Event::Start(Tag::Heading { level, .. }) => {
@@ -158,7 +158,7 @@ impl<'a> Reader<'a> {
 
     /// Fails if a code block has no end. Markdown lets it go on to the end of the next one, or of
     /// the file, and the steps between them would be missing.
-    pub(crate) fn check_end(&self, range: &Range<usize>) -> Result<(), SceneError> {
+    pub(crate) fn check_end(&self, range: &Range<usize>) -> Result<(), LessonError> {
         let mut lines = self.source[range.clone()].lines().map(str::trim);
         let opening = lines.next().unwrap_or_default();
         let fence = opening.trim_end_matches(|sign| !matches!(sign, '`' | '~'));
@@ -168,7 +168,7 @@ impl<'a> Reader<'a> {
         };
         let is_open = !lines.next_back().is_some_and(is_end) || lines.any(|line| line == opening);
         if is_open {
-            Err(SceneError::new(
+            Err(LessonError::new(
                 self.line(range),
                 format!("the code block is not closed; end it with a line containing {fence}"),
             ))
@@ -190,7 +190,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The text up to the end of the block that was started, or up to a quote in it.
-    pub(crate) fn text(&mut self, range: &Range<usize>) -> Result<LocatedText, SceneError> {
+    pub(crate) fn text(&mut self, range: &Range<usize>) -> Result<LocatedText, LessonError> {
         let line = self.line(range);
         let mut text = Text::default();
         let mut strong = 0_u32;
@@ -214,7 +214,7 @@ impl<'a> Reader<'a> {
         Ok(LocatedText { line, text })
     }
 
-    pub(crate) fn answers(&mut self, list: &Range<usize>) -> Result<Vec<Answer>, SceneError> {
+    pub(crate) fn answers(&mut self, list: &Range<usize>) -> Result<Vec<Answer>, LessonError> {
         let mut answers = Vec::new();
         while let Some((event, range)) = self.events.next() {
             let item = match event {
@@ -243,17 +243,17 @@ impl<'a> Reader<'a> {
     }
 
     /// The quote that follows an answer, if there is one.
-    fn reason(&mut self) -> Result<Option<LocatedText>, SceneError> {
+    fn reason(&mut self) -> Result<Option<LocatedText>, LessonError> {
         let Some((_, quote)) = self.events.next_if(|(event, _)| is_quote(event)) else {
             return Ok(None);
         };
         let reason = match self.events.next() {
             Some((Event::Start(Tag::Paragraph), range)) => self.text(&range)?,
-            _ => return Err(SceneError::new(self.line(&quote), ONE_REASON)),
+            _ => return Err(LessonError::new(self.line(&quote), ONE_REASON)),
         };
         match self.events.next() {
             Some((Event::End(TagEnd::BlockQuote(_)), _)) => Ok(Some(reason)),
-            _ => Err(SceneError::new(self.line(&quote), ONE_REASON)),
+            _ => Err(LessonError::new(self.line(&quote), ONE_REASON)),
         }
     }
 }

@@ -7,14 +7,14 @@ pub const CHECKED_SEEDS: RangeInclusive<u64> = 1..=20;
 
 /// A lesson that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BuiltInScene {
+pub struct BuiltInLesson {
     /// The name of the lesson's file without `.md`, for links and the command line.
     pub name: &'static str,
     /// The text of the lesson's file.
     pub source: &'static str,
 }
 
-impl BuiltInScene {
+impl BuiltInLesson {
     /// Whether the nodes break a rule of Raft or etcd.
     #[must_use]
     pub fn breaks_rule(&self) -> bool {
@@ -22,9 +22,9 @@ impl BuiltInScene {
     }
 }
 
-macro_rules! scenes {
+macro_rules! lessons {
     ($folder:literal: $($name:literal),+ $(,)?) => {
-        &[$(BuiltInScene {
+        &[$(BuiltInLesson {
             name: $name,
             source: include_str!(concat!("../../../../../docs/", $folder, "/", $name, ".md")),
         }),+]
@@ -32,7 +32,7 @@ macro_rules! scenes {
 }
 
 /// The lessons, in the order of the course.
-const LESSONS: &[BuiltInScene] = scenes!["scenes":
+const LESSONS: &[BuiltInLesson] = lessons!["scenes":
     "one-value-then-five-copies",
     "parts-of-a-cluster",
     "an-election",
@@ -103,7 +103,7 @@ const LESSONS: &[BuiltInScene] = scenes!["scenes":
     "break-forget-leases",
 ];
 
-const EXERCISES: &[BuiltInScene] = scenes!["exercises":
+const EXERCISES: &[BuiltInLesson] = lessons!["exercises":
     "exercise-1",
     "exercise-2",
     "exercise-3",
@@ -130,11 +130,11 @@ const EXERCISES: &[BuiltInScene] = scenes!["exercises":
 
 /// The exercises for students, which test a program of their own: first ours, then those that follow the challenges
 /// of Fly.io (`fly.io/dist-sys`).
-pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
+pub fn exercises() -> impl Iterator<Item = &'static BuiltInLesson> + Clone {
     EXERCISES.iter()
 }
 
 /// The built-in lessons, in the order in which a course would show them.
-pub fn built_in_scenes() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
+pub fn built_in_lessons() -> impl Iterator<Item = &'static BuiltInLesson> + Clone {
     LESSONS.iter()
 }

@@ -11,14 +11,14 @@ use glassraft_world::Action;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Invitation {
     /// What happens.
-    pub deed: Deed,
+    pub student_action: StudentAction,
     /// The node to which it happens, or the first of them.
     pub node: NodeId,
 }
 
 /// The kinds of commands to which a lesson can invite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum StudentAction {
     /// The node crashes.
     Crash,
     /// All nodes crash.
@@ -44,31 +44,34 @@ impl Invitation {
     /// The invitation to a command that has taken these actions in a cluster of so many nodes; `None` if the picture cannot offer it.
     pub(super) fn to(actions: &[&Action], nodes: usize) -> Option<Self> {
         let is_crash = |action: &&Action| matches!(action, Action::Crash { .. });
-        let (deed, node) = match actions {
-            [Action::Crash { node }] => (Deed::Crash, node),
+        let (student_action, node) = match actions {
+            [Action::Crash { node }] => (StudentAction::Crash, node),
             [Action::Crash { node }, ..]
                 if actions.len() == nodes && actions.iter().all(is_crash) =>
             {
-                (Deed::PowerFailure, node)
+                (StudentAction::PowerFailure, node)
             }
-            [Action::Restart { node }] => (Deed::Restart, node),
-            [Action::TransferLeader { to, .. }] => (Deed::HandOver, to),
+            [Action::Restart { node }] => (StudentAction::Restart, node),
+            [Action::TransferLeader { to, .. }] => (StudentAction::HandOver, to),
             [
                 Action::Request {
                     node,
                     request: Request::Put(_),
                     ..
                 },
-            ] => (Deed::Write, node),
+            ] => (StudentAction::Write, node),
             [
                 Action::Request {
                     node,
                     request: Request::Range(_),
                     ..
                 },
-            ] => (Deed::Read, node),
+            ] => (StudentAction::Read, node),
             _ => return None,
         };
-        Some(Self { deed, node: *node })
+        Some(Self {
+            student_action,
+            node: *node,
+        })
     }
 }

@@ -5,7 +5,7 @@ use glassraft_base::NodeId;
 use glassraft_run::Frame;
 
 use super::command::Command;
-use super::error::SceneError;
+use super::error::LessonError;
 use super::names::Names;
 
 /// The maximum number of values, of keys, of entries and of terms that a pause can declare.
@@ -48,10 +48,10 @@ impl Named {
         lines: &[Command],
         names: &Names,
         frame: &Frame,
-    ) -> Result<Self, SceneError> {
+    ) -> Result<Self, LessonError> {
         let mut named = Self::default();
         for command in lines {
-            let error = |reason: String| SceneError::new(command.line, reason);
+            let error = |reason: String| LessonError::new(command.line, reason);
             let filled = names
                 .fill(command.focus().unwrap_or_default(), frame)
                 .map_err(error)?;

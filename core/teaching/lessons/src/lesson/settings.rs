@@ -9,14 +9,14 @@ use super::markdown::LocatedText;
 use super::opening::{LOGS, NamedValue, Opening, named_values};
 use super::paper;
 use super::text::Text;
-use super::{Picture, SceneError};
+use super::{LessonError, ViewKind};
 
 const NAMES: [&str; 11] = [
     "title", "minutes", "paper", "system", "nodes", LOGS, "seed", "settings", "picture",
     "audience", "remember",
 ];
 
-/// What the `name: value` lines at the start of a lesson say. [`super::Scene`] explains the fields.
+/// What the `name: value` lines at the start of a lesson say. [`super::Lesson`] explains the fields.
 #[derive(Debug, Default)]
 pub(super) struct Header {
     pub(super) title: String,
@@ -28,14 +28,14 @@ pub(super) struct Header {
     pub(super) seed: u64,
     pub(super) latency: Option<DurationRange>,
     pub(super) counts_from_zero: bool,
-    pub(super) picture: Option<Picture>,
+    pub(super) picture: Option<ViewKind>,
     pub(super) is_for_beginners: bool,
     pub(super) remember: Option<LocatedText>,
 }
 
 impl Header {
     /// Reads the settings that follow the line `first`.
-    pub(super) fn read(first: usize, settings: &str) -> Result<Self, SceneError> {
+    pub(super) fn read(first: usize, settings: &str) -> Result<Self, LessonError> {
         let mut header = Self {
             systems: vec![SystemKind::Etcd],
             seed: 1,
@@ -50,8 +50,8 @@ impl Header {
         Ok(header)
     }
 
-    fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), SceneError> {
-        let located = |reason: String| SceneError::new(line, reason);
+    fn set(&mut self, line: usize, name: &str, value: &str) -> Result<(), LessonError> {
+        let located = |reason: String| LessonError::new(line, reason);
         let error = |expected: &str| located(format!("`{value}' is not {expected}"));
         let is_for_programs = self.systems == [SystemKind::Maelstrom];
         match name {
@@ -88,7 +88,7 @@ impl Header {
                 self.opening.read_table(line, value)?;
                 self.setup.nodes = self.opening.nodes().unwrap_or(self.setup.nodes);
                 self.systems = vec![SystemKind::Raft];
-                self.picture = Some(Picture::Logs);
+                self.picture = Some(ViewKind::Logs);
             }
             "system" => {
                 let known: Vec<SystemKind> = systems::with_programs().collect();
@@ -110,7 +110,9 @@ impl Header {
                 let settings = &mut self.opening.settings;
                 parse_settings_of(&self.systems, value, options, settings).map_err(located)?;
             }
-            "picture" => self.picture = Some(Picture::read(value, &self.systems).map_err(located)?),
+            "picture" => {
+                self.picture = Some(ViewKind::read(value, &self.systems).map_err(located)?)
+            }
             "audience" if value == "beginners" => self.is_for_beginners = true,
             "audience" => return Err(error("an audience; the only one is `beginners'")),
             "remember" => {
@@ -143,8 +145,8 @@ pub(super) fn change_start(
     opening: &mut Opening,
     line: usize,
     text: &str,
-) -> Result<(), SceneError> {
-    let located = |reason: String| SceneError::new(line, reason);
+) -> Result<(), LessonError> {
+    let located = |reason: String| LessonError::new(line, reason);
     let mut settings = text;
     if let Some((before, table)) = text.split_once(LOGS) {
         opening.read_table(line, table.trim_start_matches(':'))?;
@@ -176,7 +178,7 @@ pub(crate) fn read_systems(
     line: usize,
     names: &str,
     known: &[SystemKind],
-) -> Result<Vec<SystemKind>, SceneError> {
+) -> Result<Vec<SystemKind>, LessonError> {
     let system = |name: &str| {
         let is_named = |system: &&SystemKind| {
             system.name() == name || **system == SystemKind::Raft && name == system.id()
@@ -187,7 +189,7 @@ pub(crate) fn read_systems(
                 .map(|system| system.name())
                 .collect::<Vec<_>>()
                 .join(", ");
-            SceneError::new(
+            LessonError::new(
                 line,
                 format!("`{name}' is not a known system; the systems are {known}"),
             )
@@ -197,7 +199,7 @@ pub(crate) fn read_systems(
     for name in names.split(',').map(str::trim) {
         let system = system(name)?;
         if systems.contains(&system) {
-            return Err(SceneError::new(line, format!("`{name}' occurs twice")));
+            return Err(LessonError::new(line, format!("`{name}' occurs twice")));
         }
         systems.push(system);
     }

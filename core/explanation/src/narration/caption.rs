@@ -22,7 +22,7 @@ pub struct ReadValue {
 
 /// A sentence about an event.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Sentence {
+pub enum Caption {
     /// All nodes have started, and there is no leader yet.
     ClusterStarted {
         /// The number of nodes.
@@ -296,7 +296,7 @@ pub enum Sentence {
     Routine(EventKind),
 }
 
-impl Sentence {
+impl Caption {
     /// Whether the sentence may stand above the picture. A line of a log may only if it is from a student's own program.
     #[must_use]
     pub fn is_caption(&self, system: SystemKind) -> bool {

@@ -15,7 +15,7 @@ use super::writer::{LessonWriter, manual_start, setting_lines};
 
 /// An example as console lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct ExampleScript {
     start: Table,
     beats: Vec<Beat>,
 }
@@ -81,7 +81,7 @@ impl Beat {
     }
 }
 
-impl Story {
+impl ExampleScript {
     /// The story of an example.
     #[must_use]
     pub fn of(example: &Example) -> Self {

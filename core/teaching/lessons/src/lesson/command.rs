@@ -2,7 +2,7 @@
 
 use glassraft_world::SystemKind;
 
-use super::{Picture, SceneError};
+use super::{LessonError, ViewKind};
 
 /// A console line with its here-document.
 #[derive(Clone, Debug)]
@@ -70,14 +70,14 @@ pub(crate) fn commands(system: SystemKind, line: usize, lines: &str) -> Vec<Comm
 pub(super) fn take_picture(
     commands: Vec<Command>,
     system: SystemKind,
-    picture: &mut Option<Picture>,
-) -> Result<Vec<Command>, SceneError> {
+    picture: &mut Option<ViewKind>,
+) -> Result<Vec<Command>, LessonError> {
     let mut others = Vec::new();
     for command in commands {
         match command.picture() {
             Some(name) => {
-                let read = Picture::read(name, &[system]);
-                *picture = Some(read.map_err(|reason| SceneError::new(command.line, reason))?);
+                let read = ViewKind::read(name, &[system]);
+                *picture = Some(read.map_err(|reason| LessonError::new(command.line, reason))?);
             }
             None => others.push(command),
         }

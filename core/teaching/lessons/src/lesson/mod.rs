@@ -1,8 +1,8 @@
-//! Lessons, which play on a real run, pause and ask questions. The API calls a lesson a *scene*.
+//! Lessons, which play on a real run, pause and ask questions.
 //!
-//! A lesson is a Markdown file (`docs/scenes/README.md` describes the format). [`Scene::parse`]
-//! reads it. A [`ScenePlayer`] runs its console lines on a cluster, checks every `expect` line,
-//! and returns a [`PlayedScene`]: the run, and for each step its text and the moment at which it
+//! A lesson is a Markdown file (`docs/scenes/README.md` describes the format). [`Lesson::parse`]
+//! reads it. A [`LessonPlayer`] runs its console lines on a cluster, checks every `expect` line,
+//! and returns a [`PlayedLesson`]: the run, and for each step its text and the moment at which it
 //! pauses.
 //!
 //! A lesson is played as a whole before it is shown. Virtual time makes that fast, and then the
@@ -25,9 +25,8 @@ mod names;
 mod opening;
 mod paper;
 mod parse;
-mod picture;
 mod pictures;
-mod played_scene;
+mod played_lesson;
 mod player;
 mod renaming;
 mod repair;
@@ -36,24 +35,25 @@ mod settings;
 mod story;
 mod text;
 mod translation;
+mod view_kind;
 pub mod writer;
 
-pub use built_in::{BuiltInScene, CHECKED_SEEDS, built_in_scenes, exercises};
-pub use error::SceneError;
+pub use built_in::{BuiltInLesson, CHECKED_SEEDS, built_in_lessons, exercises};
+pub use error::LessonError;
 pub use fault_recorder::{FaultRecorder, clients_line, recorded_faults};
 pub use focus::Named;
-pub use invitation::{Deed, Invitation};
-pub use link::SceneSource;
+pub use invitation::{Invitation, StudentAction};
+pub use link::LessonSource;
 pub use markdown::paragraphs;
-pub use parse::{MAX_SCENE_BYTES, Scene};
-pub use picture::Picture;
-pub use played_scene::{Pause, PlayedPart, PlayedQuestion, PlayedScene, PlayedStep};
-pub use player::ScenePlayer;
+pub use parse::{Lesson, MAX_LESSON_BYTES};
+pub use played_lesson::{Pause, PlayedLesson, PlayedPart, PlayedQuestion, PlayedStep};
+pub use player::LessonPlayer;
 pub use repair::Repair;
 pub use replay::replayed_answers;
-pub use story::{Beat, BeatKind, Story};
+pub use story::{Beat, BeatKind, ExampleScript};
 pub use text::{Span, SpanStyle, Text};
 pub use translation::Translation;
+pub use view_kind::ViewKind;
 
 // Tasks and lectures are read and prepared as lessons are.
 pub(crate) use chart::{mentions_experiment, read_experiment};

@@ -148,7 +148,7 @@ pub(super) fn Grid(props: &GridProps) -> Html {
             role="group" aria-label={texts::logs_view::label()} {onkeydown}>
             <div class="table-row indexes" aria-hidden="true">
                 <div class="places"><span class="badge" />{ for indexes.map(|index| html! { <span>{ index }</span> }) }</div>
-                if has_verdicts && measures.has_verdicts_beside { <p>{ log_table::leaders() }</p> }
+                if has_verdicts { <p>{ log_table::leaders() }</p> }
             </div>
             { for rows }
         </div>

@@ -167,11 +167,11 @@ pub(crate) fn SheetMaker() -> Html {
                     oninput={change(Box::new(|it, _| it.has_key = !it.has_key))} />{ practice::with_key() }
             </label>
             <p class="problem" role="alert" data-testid="sheet-problem">{ &problem }</p>
-            if let Ok(valid) = &order {
-                <p>{ practice::same_sheet() }{ " " }<code data-testid="sheet-command">{ valid.command() }</code></p>
-            }
             <Button test_id="print-sheet" label={texts::handout::print()} weight={Weight::Primary} is_disabled={!problem.is_empty()}
                 {onclick} />
+            if let Ok(valid) = &order {
+                <p class="note">{ practice::same_sheet() }{ " " }<code data-testid="sheet-command">{ valid.command() }</code></p>
+            }
             if let Some((order, times)) = (*printed).clone() { <Printer {order} {times} /> }
         </div>
     }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, phrase};
-use crate::ui::shared::widgets::{Button, PtrEq};
+use crate::ui::shared::widgets::{Button, Problem, PtrEq};
 
 use super::export::FillGradebook;
 use super::{gradebook, verdicts};
@@ -125,7 +125,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let check = match &*begun {
         Ok(valid) => valid.borrow(),
         Err(error) => {
-            return html! { <p class="problem" role="alert" data-testid="homework-problem">{ error }</p> };
+            return html! { <Problem test_id="homework-problem" reason={error.clone()} /> };
         }
     };
     let class = props.clone();

@@ -38,6 +38,12 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
         .is_some_and(|part| part.explain.is_some());
     let all_hints = prepared.hints.len().min(limit.unwrap_or(usize::MAX));
     let hints = progress.hints(&prepared.title.original()).min(all_hints);
+    let hints_before = use_mut_ref(|| hints);
+    use_effect_with(hints, move |shown| {
+        if hints_before.replace(*shown) < *shown {
+            browser::scroll_to_named_once_drawn(NEWEST_HINT);
+        }
+    });
     // The user's own variant counts for its assignment, however it was opened.
     let owner = if work.is_some() {
         TaskOwner::User
@@ -99,7 +105,11 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                         <p class="problem" role="alert" data-testid="task-lost">{ texts::tasks::lost() }</p>
                     }
                     if task.is_too_long { <p class="problem" role="alert">{ texts::tasks::too_long() }</p> }
-                    <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
+                    <div aria-live="polite">
+                        for (number, text) in (1..).zip(&prepared.hints[..hints]) {
+                            <div key={number} data-testid={(number == hints).then_some(NEWEST_HINT)}>{ hint(text) }</div>
+                        }
+                    </div>
                     if !forbidden.is_empty() {
                         <p class="task-remark" data-testid="forbidden">
                             { texts::tasks::forbidden(texts::list(forbidden)).text() }

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, ChosenFile, OpenError};
 use crate::texts;
-use crate::ui::shared::widgets::{Button, Select, Weight};
+use crate::ui::shared::widgets::{Button, Problem, Select, Weight};
 
 /// The encodings in which spreadsheets save CSV files.
 const ENCODINGS: [&str; 11] = [
@@ -248,7 +248,7 @@ fn report(state: &State) -> Html {
     match &state.outcome {
         None => html! { <p role="status">{ texts::roster::reading() }</p> },
         Some(Err(why)) => {
-            html! { <p class="problem" role="alert" data-testid="homework-problem">{ why }</p> }
+            html! { <Problem test_id="homework-problem" reason={why.clone()} /> }
         }
         Some(Ok(roster)) if roster.notes.is_empty() => Html::default(),
         Some(Ok(roster)) => html! {

@@ -27,12 +27,11 @@ pub(crate) fn Lab() -> Html {
     let form = |subject: FormSubject| html! { <Form key={run} {subject} /> };
     html! {
         <div class="lab scroller" tabindex="-1">
+            if has_links { <Partitions /> }
             if system == SystemKind::Raft {
                 <Section title={texts::paper::settings()}>{ form(FormSubject::Variants) }</Section>
                 if has_links { <Section title={texts::faults::members()}>{ form(FormSubject::Membership) }</Section> }
             }
-            if system == SystemKind::Etcd { <Members /> }
-            if has_links { <Partitions /> }
             <Section title={texts::timing::title()}>{ form(FormSubject::Timing) }</Section>
             if has_links {
                 <Section title={texts::faults::links()} note={texts::faults::links_note()}>{ form(FormSubject::AllLinks) }</Section>
@@ -40,6 +39,7 @@ pub(crate) fn Lab() -> Html {
             <Section title={texts::faults::disks()} note={texts::faults::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
             <Section title={texts::faults::clients()} note={texts::faults::clients_note()}>{ form(FormSubject::Clients) }</Section>
             if system == SystemKind::Etcd {
+                <Members />
                 <MemberForms />
                 <Section title={texts::faults::node_settings()} note={texts::faults::node_settings_note()}>
                     { form(FormSubject::AllOptions) }

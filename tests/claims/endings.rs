@@ -1,6 +1,7 @@
 //! Every story ends with an outcome, which the nodes confirm and no later repair overturns.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use glassraft_base::NodeId;
 use glassraft_console::Console;
@@ -17,6 +18,7 @@ use crate::session::{Store, View};
 use super::answers::{settled, step};
 use super::improvised::improvise;
 use super::played::{Findings, check_shown};
+use super::scripted::{Move, scripts};
 use super::{conclude, sampled_seeds};
 
 pub(super) const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft];
@@ -99,72 +101,123 @@ pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
     )
 }
 
-#[test]
-fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
-    let mut findings = Findings::default();
-    let mut counts = BTreeMap::<&str, usize>::new();
-    let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost)", r"v\d+"]
-        .map(|it| Regex::new(it).expect("it is valid"));
-    // In runs 517 and 591, a stranded leader appends a write after its successor has committed.
-    for seed in (0..12)
-        .chain([517, 591])
-        .chain(sampled_seeds(12, 12..1_000))
-    {
-        let mut random = Pcg64::seed_from_u64(seed);
-        let mut said = Vec::new();
-        let store = Store::stepping_through(
-            SYSTEMS[(seed % 2) as usize],
-            [3, 4, 5, 5, 7][(seed / 2 % 5) as usize],
-            seed,
-        );
-        let mut at = format!("seed {seed}");
-        for story in 1..=STORIES_PER_RUN {
-            for _ in 0..random.gen_range(1..4) {
-                let (node, line) = action(&store.view(), &mut random);
-                store.type_still(node, &line);
-                at = format!("{at}; {node}$ {line}");
-                (0..random.gen_range(0..4)).for_each(|_| store.step_still(true));
+/// Judges the outcomes of runs.
+#[derive(Default)]
+struct Judge {
+    findings: Findings,
+    counts: BTreeMap<&'static str, usize>,
+    /// The run and its moves so far.
+    at: String,
+    /// The values about which the run's outcomes have spoken, and whether they were called committed.
+    said: Vec<(String, bool)>,
+    stories: usize,
+}
+
+impl Judge {
+    fn begin(&mut self, name: String) {
+        self.at = name;
+        self.said.clear();
+        self.stories = 0;
+    }
+
+    fn take(&mut self, store: &Store, next: &Move) {
+        match next {
+            Move::Type(node, line) => {
+                store.type_still(*node, line);
+                self.at = format!("{}; {node}$ {line}", self.at);
             }
-            store.skip_still();
-            let text = whole_caption(&store);
-            let known = said.len();
-            *counts.entry("outcomes").or_default() += 1;
-            if store.view().outcome().is_none() {
-                findings.add(&text, format!("{at}: “{text}” is no outcome"));
-            } else if text.contains("had not come to rest") {
-                println!("{at}: {text}");
-                *counts.entry("unsettled").or_default() += 1;
+            Move::Step => store.step_still(true),
+            Move::Skip => {
+                store.skip_still();
+                self.stories += 1;
+                self.check_outcome(store);
             }
-            check_shown(&store, &[], &at, &mut findings);
-            for found in verdict.captures_iter(&text) {
-                said.extend(
-                    value
-                        .find_iter(&found[1])
-                        .map(|it| (it.as_str().to_owned(), &found[2] == "committed")),
-                );
-            }
-            if story < STORIES_PER_RUN
-                && said[known..].iter().all(|(_, is_committed)| *is_committed)
-            {
-                continue;
-            }
-            let Some(kept) = store.query(|session| after_repair(session.run())) else {
-                *counts.entry("repairs without a leader").or_default() += 1;
-                continue;
-            };
-            for (written, is_committed) in &said {
-                *counts
-                    .entry(if *is_committed { "committed" } else { "lost" })
-                    .or_default() += 1;
-                if kept.iter().any(|own| own == written.as_bytes()) != *is_committed {
-                    findings.add(
-                        &at,
-                        format!("{at}: the repair overturns the verdict on {written}"),
-                    );
-                }
+            Move::Back | Move::Play(_) | Move::Look(_) => {
+                panic!("{}: {next:?} is no part of a story", self.at)
             }
         }
     }
+
+    fn check_outcome(&mut self, store: &Store) {
+        static VERDICT: LazyLock<Regex> = LazyLock::new(|| {
+            Regex::new(r"([^.]*) (?:is|are) (committed|lost)").expect("it is valid")
+        });
+        static VALUE: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"v\d+").expect("it is valid"));
+        let Self {
+            findings,
+            counts,
+            at,
+            said,
+            stories,
+        } = self;
+        let text = whole_caption(store);
+        let known = said.len();
+        *counts.entry("outcomes").or_default() += 1;
+        if store.view().outcome().is_none() {
+            findings.add(&text, format!("{at}: “{text}” is no outcome"));
+        } else if text.contains("had not come to rest") {
+            println!("{at}: {text}");
+            *counts.entry("unsettled").or_default() += 1;
+        }
+        check_shown(store, &[], at, findings);
+        for found in VERDICT.captures_iter(&text) {
+            let values = VALUE.find_iter(&found[1]);
+            said.extend(values.map(|it| (it.as_str().to_owned(), &found[2] == "committed")));
+        }
+        if *stories < STORIES_PER_RUN && said[known..].iter().all(|(_, is_committed)| *is_committed)
+        {
+            return;
+        }
+        let Some(kept) = store.query(|session| after_repair(session.run())) else {
+            *counts.entry("repairs without a leader").or_default() += 1;
+            return;
+        };
+        for (written, is_committed) in said {
+            *counts
+                .entry(if *is_committed { "committed" } else { "lost" })
+                .or_default() += 1;
+            if kept.iter().any(|own| own == written.as_bytes()) != *is_committed {
+                findings.add(
+                    at,
+                    format!("{at}: the repair overturns the verdict on {written}"),
+                );
+            }
+        }
+    }
+
+    fn check_random_run(&mut self, seed: u64) {
+        let mut random = Pcg64::seed_from_u64(seed);
+        let system = SYSTEMS[(seed % 2) as usize];
+        let nodes = [3, 4, 5, 5, 7][(seed / 2 % 5) as usize];
+        let store = Store::stepping_through(system, nodes, seed);
+        self.begin(format!("seed {seed}"));
+        for _ in 0..STORIES_PER_RUN {
+            for _ in 0..random.gen_range(1..4) {
+                let (node, line) = action(&store.view(), &mut random);
+                self.take(&store, &Move::Type(node, line));
+                (0..random.gen_range(0..4)).for_each(|_| self.take(&store, &Move::Step));
+            }
+            self.take(&store, &Move::Skip);
+        }
+    }
+}
+
+#[test]
+fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
+    let mut judge = Judge::default();
+    for seed in (0..12).chain(sampled_seeds(12, 12..1_000)) {
+        judge.check_random_run(seed);
+    }
+    for script in scripts(include_str!("rare/outcomes.txt")) {
+        let store = Store::stepping_through_with(script.setup, script.seed);
+        judge.begin(script.name.to_owned());
+        for next in &script.moves {
+            judge.take(&store, next);
+        }
+    }
+    let Judge {
+        findings, counts, ..
+    } = judge;
     println!("{counts:?}");
     conclude("Outcomes", findings);
     assert!(counts["lost"] > 0 && counts["committed"] > 0);

@@ -13,22 +13,15 @@ use rand_pcg::Pcg64;
 
 use crate::session::{Store, View};
 use crate::ui::cluster::views::meter_of;
-use crate::ui::cluster::views::static_html::SCREENS;
+use crate::ui::cluster::views::static_html::{SCREENS, Screen};
 use crate::words::rules::{Rule, explain_stop};
 use crate::words::systems::first_key;
 
 use super::played::{Findings, check_picture, check_shown};
+use super::scripted::{Move, scripts};
 use super::{conclude, sampled_seeds};
 
 const MOVES: usize = 90;
-
-/// Runs in which a leader crashes right after a commit, or commits several things at once. In run 54, a row too low
-/// for letters awaits an acknowledgement, and in run 25, the first of many entries in such a row is the last applied one.
-/// In run 167, a node stands before its vote for another has left. In run 169, two joint configurations have different
-/// fates, and in run 870, the timeout of a new term ends when the old one would have.
-const RARE: [u64; 16] = [
-    18, 25, 52, 54, 85, 115, 140, 167, 169, 285, 288, 318, 545, 870, 881, 884,
-];
 
 /// Drawing takes much longer than anything else, so only one stop in so many is drawn.
 const STOPS_PER_PICTURE: u32 = 45;
@@ -200,96 +193,146 @@ fn faults(view: &View, stop: &Stop, previous: &Frame, run: &Run) -> Vec<&'static
         .collect()
 }
 
-fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
-    let mut random = Pcg64::seed_from_u64(seed);
-    let system = [SystemKind::Etcd, SystemKind::Raft][(seed % 2) as usize];
-    let nodes = [3, 4, 5, 9][(seed / 2 % 4) as usize];
-    let store = Store::stepping_through(system, nodes, seed);
-    let mut is_idle = false;
-    for _ in 0..MOVES {
-        let acts = is_idle || random.gen_ratio(1, 8);
-        if acts && random.gen_ratio(1, 6) {
-            store.step_still(false);
-        }
+/// Where a move has led.
+#[derive(Clone, Copy, PartialEq)]
+enum Reached {
+    Nowhere,
+    Outcome,
+    Stop,
+}
+
+/// Judges the stops of runs.
+#[derive(Default)]
+struct Judge {
+    /// The rules that have decided a stop.
+    rules: BTreeSet<Rule>,
+    findings: Findings,
+}
+
+impl Judge {
+    /// Makes a move in the run with this name, and checks what is then shown.
+    fn take(&mut self, store: &Store, name: &str, next: &Move) -> Reached {
         let before = store.view();
-        if acts {
-            let (node, line) = improvise(&before, &mut random);
-            store.type_still(node, &line);
-        } else {
-            store.step_still(true);
+        match next {
+            Move::Type(node, line) => store.type_still(*node, line),
+            Move::Step => store.step_still(true),
+            Move::Back => store.step_still(false),
+            Move::Look(screen) => self.look(store, name, Some(SCREENS[*screen])),
+            Move::Skip | Move::Play(_) => panic!("{name}: {next:?} leads to no single stop"),
         }
+        match next {
+            Move::Type(..) => self.check(store, name, &before, true),
+            Move::Step => self.check(store, name, &before, false),
+            _ => Reached::Nowhere,
+        }
+    }
+
+    fn check(&mut self, store: &Store, name: &str, before: &View, has_acted: bool) -> Reached {
         let view = store.view();
-        let at = format!("seed {seed}, event {}", view.frame.events);
-        is_idle = (view.frame.events, view.now) == (before.frame.events, before.now);
-        if view.outcome().is_some() && !is_idle {
-            check_shown(&store, &[], &at, findings);
-            store.show_in(view.voice);
-            continue;
-        }
-        if is_idle {
+        let at = format!("{name}, event {}", view.frame.events);
+        if (view.frame.events, view.now) == (before.frame.events, before.now) {
             let mut played = store
                 .query(|session| Run::replay(session.recording()))
                 .expect(&at);
             played.advance(view.now + 6_000_000);
             let all = |frame: &Frame| Vec::from_iter(frame.nodes.iter().map(|node| aspects(node)));
             assert!(
-                acts || all(played.frame()) == all(&view.frame),
+                has_acted || all(played.frame()) == all(&view.frame),
                 "{at}: playing changes something"
             );
-            continue;
+            return Reached::Nowhere;
+        }
+        if view.outcome().is_some() {
+            check_shown(store, &[], &at, &mut self.findings);
+            store.show_in(view.voice);
+            return Reached::Outcome;
         }
         let stop = view.stop().expect(&at);
         // On the way to the deletion of a lost write, a step passes over stops, which a step back then reaches.
         let previous = store.query(|session| {
             let last = previous_stop(session.run(), view.step_by(), view.frame.events).expect(&at);
-            let passed = last.filter(|id| !acts && id.0 >= before.frame.events);
+            let passed = last.filter(|id| !has_acted && id.0 >= before.frame.events);
             passed.map_or(before.frame.clone(), |id| {
                 session.run().frame_after(id.0 + 1).expect(&at)
             })
         });
         for fault in store.query(|session| faults(&view, stop, &previous, session.run())) {
-            findings.add(
-                fault,
-                format!(
-                    "{at}: {fault} in “{}”",
-                    view.caption().unwrap_or_default().text()
-                ),
-            );
+            let caption = view.caption().unwrap_or_default().text();
+            self.findings
+                .add(fault, format!("{at}: {fault} in “{caption}”"));
         }
-        rules.extend(explain_stop(stop, &view.setup).deciding);
-        let screen = random
-            .gen_ratio(1, STOPS_PER_PICTURE)
-            .then(|| SCREENS[random.gen_range(0..SCREENS.len())]);
-        check_shown(&store, screen.as_slice(), &at, findings);
+        self.rules.extend(explain_stop(stop, &view.setup).deciding);
+        self.look(store, name, None);
+        Reached::Stop
+    }
+
+    /// Checks the texts of a stop in each view, and its pictures if there is a screen to draw them on.
+    fn look(&mut self, store: &Store, name: &str, screen: Option<Screen>) {
+        let view = store.view();
+        let at = format!("{name}, event {}", view.frame.events);
+        let findings = &mut self.findings;
+        check_shown(store, screen.as_slice(), &at, findings);
         store.show_in(view.voice);
         for picture in [ViewKind::Sequence, ViewKind::Logs, ViewKind::Cluster] {
             store.show_as(picture);
             assert_eq!(
                 store.view().stop().map(|same| &same.events),
-                Some(&stop.events),
+                view.stop().map(|stop| &stop.events),
                 "{at}"
             );
             if picture == ViewKind::Logs
                 && let Some(screen) = screen
             {
-                check_picture(&store, screen, &at, findings);
+                check_picture(store, screen, &at, findings);
             }
         }
         if let Some(enlarged) = screen {
             store.enlarge_still(true);
-            check_picture(&store, enlarged, &at, findings);
+            check_picture(store, enlarged, &at, findings);
             store.enlarge_still(false);
+        }
+    }
+
+    fn check_random_run(&mut self, seed: u64) {
+        let mut random = Pcg64::seed_from_u64(seed);
+        let system = [SystemKind::Etcd, SystemKind::Raft][(seed % 2) as usize];
+        let nodes = [3, 4, 5, 9][(seed / 2 % 4) as usize];
+        let store = Store::stepping_through(system, nodes, seed);
+        let name = format!("seed {seed}");
+        let mut take = |next: Move| self.take(&store, &name, &next);
+        let mut is_idle = false;
+        for _ in 0..MOVES {
+            let acts = is_idle || random.gen_ratio(1, 8);
+            if acts && random.gen_ratio(1, 6) {
+                take(Move::Back);
+            }
+            let reached = take(if acts {
+                let (node, line) = improvise(&store.view(), &mut random);
+                Move::Type(node, line)
+            } else {
+                Move::Step
+            });
+            is_idle = reached == Reached::Nowhere;
+            if reached == Reached::Stop && random.gen_ratio(1, STOPS_PER_PICTURE) {
+                take(Move::Look(random.gen_range(0..SCREENS.len())));
+            }
         }
     }
 }
 
 #[test]
 fn each_stop_has_one_subject_and_every_change_is_told() {
-    let mut rules = BTreeSet::new();
-    let mut findings = Findings::default();
-    for seed in (0..16).chain(RARE).chain(sampled_seeds(8, 16..1_000)) {
-        check_run(seed, &mut rules, &mut findings);
+    let mut judge = Judge::default();
+    for seed in (0..16).chain(sampled_seeds(8, 16..1_000)) {
+        judge.check_random_run(seed);
     }
+    for script in scripts(include_str!("rare/stops.txt")) {
+        let store = Store::stepping_through_with(script.setup, script.seed);
+        for next in &script.moves {
+            judge.take(&store, script.name, next);
+        }
+    }
+    let Judge { rules, findings } = judge;
     conclude("Improvised runs", findings);
     for rule in [
         Rule::AwaitIndex,

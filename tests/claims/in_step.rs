@@ -1,6 +1,6 @@
 //! While random actions are played, the caption, the outcome and the panel keep in step with the picture.
 
-use glassraft_base::Role;
+use glassraft_base::{NodeId, Role};
 use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::quorum::{has_quorum, working_leader};
 use glassraft_explanation::story::{Content, Phase, Rank, Stage};
@@ -16,6 +16,7 @@ use super::alternatives::{self, at_rest};
 use super::endings::{self, SYSTEMS, caption};
 use super::moment::named_entry;
 use super::played::{Findings, check_shown};
+use super::scripted::{Move, scripts};
 use super::{conclude, sampled_seeds};
 
 const FRAME_MS: f64 = 200.0;
@@ -152,11 +153,18 @@ struct Watcher<'a> {
 
 impl<'a> Watcher<'a> {
     fn new(system: SystemKind, nodes: u8, seed: u64, findings: &'a mut Findings) -> Self {
-        let store = at_rest(system, nodes, seed);
+        Self::of(
+            at_rest(system, nodes, seed),
+            format!("{system:?}, seed {seed}"),
+            findings,
+        )
+    }
+
+    fn of(store: Store, name: String, findings: &'a mut Findings) -> Self {
         store.play_still(0.0);
         Self {
             store,
-            at: format!("{system:?}, seed {seed}"),
+            at: name,
             shown: None,
             outcomes: Vec::new(),
             had_outcome: false,
@@ -181,14 +189,9 @@ impl<'a> Watcher<'a> {
         self.findings.add(&format!("{fault} {text}"), found);
     }
 
-    fn act(&mut self, random: &mut Pcg64) {
+    fn act(&mut self, node: NodeId, line: &str) {
         let before = self.store.view();
-        let (node, line) = if before.setup.system.is_alternative() {
-            alternatives::action(&before, random)
-        } else {
-            endings::action(&before, random)
-        };
-        self.store.type_still(node, &line);
+        self.store.type_still(node, line);
         self.at = format!("{}; {node}$ {line}", self.at);
         let view = self.store.view();
         let has_events = view.frame.events > before.frame.events;
@@ -256,7 +259,13 @@ fn watch(system: SystemKind, seed: u64, findings: &mut Findings) {
     let nodes = [3, 4, 5, 5, 7][(seed / 2 % 5) as usize];
     let mut watcher = Watcher::new(system, nodes, seed, findings);
     for _ in 0..ACTIONS_PER_RUN {
-        watcher.act(&mut random);
+        let view = watcher.store.view();
+        let (node, line) = if system.is_alternative() {
+            alternatives::action(&view, &mut random)
+        } else {
+            endings::action(&view, &mut random)
+        };
+        watcher.act(node, &line);
         watcher.play(random.gen_range(1..150));
     }
 }
@@ -293,16 +302,7 @@ fn the_caption_follows_a_node_that_is_cut_off_from_term_to_term() {
 #[test]
 fn captions_keep_in_step_in_etcd_and_the_papers_raft() {
     let mut findings = Findings::default();
-    // In runs 241 and 738, a voter moves on before its vote is told. In the others, two phases have the same words,
-    // or a duplicated rejection is ignored.
-    let pinned = [241, 738, 143, 342, 502, 503, 541, 543, 925];
-    // A leader is paused before its copies are told, or the user acts among failing elections.
-    let interrupted = [33, 317, 523, 372, 584, 592];
-    for seed in pinned
-        .into_iter()
-        .chain(interrupted)
-        .chain(sampled_seeds(10, 0..1_000))
-    {
+    for seed in sampled_seeds(10, 0..1_000) {
         watch(SYSTEMS[(seed % 2) as usize], seed, &mut findings);
     }
     conclude("Phases", findings);
@@ -316,9 +316,23 @@ fn captions_keep_in_step_in_redis_zookeeper_and_consul() {
             watch(system, seed, &mut findings);
         }
     }
-    // A latecomer stands in the winner's term, a candidate crashes, and a commit is not answered at once.
-    for seed in [64, 86, 6] {
-        watch(SystemKind::Consul, seed, &mut findings);
-    }
     conclude("Phases of other systems", findings);
+}
+
+#[test]
+fn captions_keep_in_step_in_rare_situations() {
+    let mut findings = Findings::default();
+    for script in scripts(include_str!("rare/phases.txt")) {
+        let store = Store::stepping_through_with(script.setup, script.seed);
+        store.skip_still();
+        let mut watcher = Watcher::of(store, script.name.to_owned(), &mut findings);
+        for next in script.moves {
+            match next {
+                Move::Type(node, line) => watcher.act(node, &line),
+                Move::Play(frames) => watcher.play(frames),
+                _ => panic!("{}: {next:?} does not play", script.name),
+            }
+        }
+    }
+    conclude("Phases of rare situations", findings);
 }

@@ -74,6 +74,7 @@ mod requests;
 mod roles;
 mod rows;
 mod rules;
+mod scripted;
 mod selection;
 mod sentences;
 mod sequence;

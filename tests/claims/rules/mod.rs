@@ -34,7 +34,7 @@ use glassraft_lessons::harm::Comparison;
 use glassraft_lessons::lesson::{Lesson, LessonPlayer, ViewKind, built_in_lessons};
 use glassraft_raft::RuleChanges;
 use glassraft_run::{Frame, RaftStepTracker, Run};
-use glassraft_sample::sample_with;
+use glassraft_share::{Start, link};
 use glassraft_world::orders::RuleChange;
 use glassraft_world::{EventId, MessageKind, SystemKind};
 
@@ -215,9 +215,7 @@ fn each_step_of_etcd_is_explained_and_each_rule_is_met() {
 #[test]
 fn each_step_of_further_random_runs_is_explained() {
     let mut verdicts = Verdicts::default();
-    // The sentences of these two seeds were once too long.
-    let own = || sample_with(&[41, 75], 3, 12..100);
-    for seed in super::given_seeds().map_or_else(own, Vec::from_iter) {
+    for seed in super::sampled_seeds(3, 12..100) {
         for system in [SystemKind::Etcd, SystemKind::Consul, SystemKind::Raft] {
             verdicts.judge_run(
                 &runs::soaked(system, seed, None),
@@ -228,12 +226,15 @@ fn each_step_of_further_random_runs_is_explained() {
     verdicts.conclude("Further runs");
 }
 
-/// In this run, a stalled leader repeats the heartbeats for a read, and commits a further entry before they leave.
 #[test]
-fn a_heartbeat_that_was_held_back_keeps_its_commit_index() {
+fn each_step_of_the_rare_runs_is_explained() {
     let mut verdicts = Verdicts::default();
-    verdicts.judge_run(&runs::soaked(SystemKind::Etcd, 45, None), "seed 45");
-    verdicts.conclude("Held heartbeats");
+    for text in include_str!("../rare/steps.txt").split_terminator("\n\n") {
+        let (about, fragment) = text.trim_end().rsplit_once('\n').expect(text);
+        let recording = link::decode(fragment, Start::default()).expect(about);
+        verdicts.judge_run(&Run::replay(&recording).expect(about), about);
+    }
+    verdicts.conclude("Rare runs");
 }
 
 #[test]

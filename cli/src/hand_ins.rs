@@ -41,10 +41,11 @@ pub(crate) fn read(paths: &[String], matches: &ArgMatches) -> anyhow::Result<Ros
                 .map_err(|reason| anyhow!("{path}: {reason}"))?;
         }
     }
-    let mut overrides = Overrides::default();
-    overrides.heading_row = value(matches, "heading-row");
-    overrides.name_columns = value(matches, "name-columns").unwrap_or_default();
-    overrides.link_columns = value(matches, "link-columns").unwrap_or_default();
+    let overrides = Overrides {
+        heading_row: value(matches, "heading-row"),
+        name_columns: value(matches, "name-columns").unwrap_or_default(),
+        link_columns: value(matches, "link-columns").unwrap_or_default(),
+    };
     let opened: Vec<Document> = opener.finish().into_iter().map(for_core).collect();
     let source = match paths {
         [only] if only == "-" => "standard input",

@@ -157,7 +157,7 @@ fn these_lines_are_refused() {
         ("--strict lessn", "did you mean `lesson'?"),
         ("--strict --no-open exec", "unexpected argument \"exec\""),
         ("--strict check -x", "`glassraft check --help'"),
-        ("scen", "did you mean `lesson'?"),
+        ("leson", "did you mean `lesson'?"),
         ("lesson --oops --list", "invalid option '--oops'"),
         ("lesson --program --list", "FILE is missing"),
         ("task --csv -- check", "needs one FILE"),

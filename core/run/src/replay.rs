@@ -44,6 +44,7 @@ pub struct ReplayProgress {
 
 /// Why a recording cannot be replayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ReplayError {
     /// The setup is invalid.
     Setup(SetupError),

@@ -72,6 +72,7 @@ pub enum Size {
 
 /// A recording beyond the limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum LimitError {
     /// The setup is invalid.
     Setup(SetupError),
@@ -229,17 +230,7 @@ impl LimitChecker {
     fn check_action(&mut self, action: &Action) -> Result<(), Bound> {
         self.check_node(action.node())?;
         match action {
-            Action::WithToken { token, action } => {
-                ensure(token.len() <= 100, ("a token", "at most 100 bytes"))?;
-                ensure(
-                    action.is_plain_call(),
-                    (
-                        "an action that carries a token",
-                        "a request or the opening of a stream",
-                    ),
-                )?;
-                self.check_action(action)?;
-            }
+            Action::WithToken { token, action } => self.check_with_token(token, action)?,
             Action::External { action, .. } => {
                 ensure(
                     action.is_call(),
@@ -313,7 +304,7 @@ impl LimitChecker {
             | Action::TimeoutRange(_)
             | Action::Dial(_)
             | Action::Memo { .. } => {
-                self.check_words(&stored_words::write(action).unwrap_or_default())?
+                self.check_words(&stored_words::write(action).unwrap_or_default())?;
             }
             Action::Crash { .. }
             | Action::Restart { .. }
@@ -332,6 +323,18 @@ impl LimitChecker {
             | Action::Program { .. } => {}
         }
         Ok(())
+    }
+
+    fn check_with_token(&mut self, token: &str, call: &Action) -> Result<(), Bound> {
+        ensure(token.len() <= 100, ("a token", "at most 100 bytes"))?;
+        ensure(
+            call.is_plain_call(),
+            (
+                "an action that carries a token",
+                "a request or the opening of a stream",
+            ),
+        )?;
+        self.check_action(call)
     }
 
     fn check_node(&self, node: NodeId) -> Result<(), Bound> {

@@ -26,6 +26,7 @@ impl Default for Start {
 
 /// A short link is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum StartError {
     /// A part does not have the form `name=value`.
     NoValue { part: String },

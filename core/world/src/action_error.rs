@@ -8,6 +8,7 @@ use super::EventId;
 
 /// An action is not possible. The world is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ActionError {
     /// The node does not exist.
     NoSuchNode(NodeId),

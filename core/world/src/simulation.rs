@@ -391,7 +391,28 @@ impl<S: System> Simulation for World<S> {
             Action::Wipe { node } => self.check_wipe(*node),
             Action::StartProgram { node, words } => self.check_start_program(*node, words),
             Action::Program { program, .. } if self.has_programs() => self.check_program(*program),
-            _ => S::check(self, action),
+            Action::Request { .. }
+            | Action::WithToken { .. }
+            | Action::External { .. }
+            | Action::CancelRequest { .. }
+            | Action::OpenStream { .. }
+            | Action::SendOnStream { .. }
+            | Action::CloseStream { .. }
+            | Action::Program { .. }
+            | Action::Dial(_)
+            | Action::Memo { .. }
+            | Action::Output { .. }
+            | Action::Campaign { .. }
+            | Action::ElectionTimeout { .. }
+            | Action::TimeoutRange(_)
+            | Action::TransferLeader { .. }
+            | Action::Options { .. }
+            | Action::Join { .. }
+            | Action::Reconfigure { .. }
+            | Action::Restore { .. }
+            | Action::NewCluster { .. }
+            | Action::Order { .. }
+            | Action::Reseed { .. } => S::check(self, action),
         }
     }
 }

@@ -208,7 +208,7 @@ impl Lockstep {
         let is_loading = event.cause().is_some() && event.cause() == run.frame().loaded_at();
         match &event.kind {
             EventKind::Acted { action, .. } => match (action.order(), &**action) {
-                (Some(Order::Load(rows)), _) => self.load(run, &rows),
+                (Some(Order::Load(rows)), _) => self.load(run, rows),
                 (Some(Order::Stand { .. }), _) | (_, Action::Campaign { .. }) => self.stand(node),
                 _ if let Some(wanted) = change(action) => {
                     let server = &mut self.twins[node].server;
@@ -421,7 +421,7 @@ fn members(configuration: &Configuration) -> Members {
 
 fn change(action: &Action) -> Option<Change> {
     match action.order()? {
-        Order::Reconfigure(nodes) => Some(Change::Joint(servers(&nodes))),
+        Order::Reconfigure(nodes) => Some(Change::Joint(servers(nodes))),
         Order::AddMember(node) => Some(Change::Add(node.index())),
         Order::RemoveMember(node) => Some(Change::Remove(node.index())),
         _ => None,

@@ -417,8 +417,10 @@ impl Recorder {
         let remark = match action {
             Action::Pause { .. } => Some(Remark::Pauses),
             Action::Resume { .. } => Some(Remark::Resumes),
-            Action::Wipe { .. } | Action::Restore { .. } | Action::Join { .. } => None,
-            Action::NewCluster { .. } => None,
+            Action::Wipe { .. }
+            | Action::Restore { .. }
+            | Action::NewCluster { .. }
+            | Action::Join { .. } => None,
             // Whoever picks out a message wants to see what becomes of it.
             Action::Message { sent, .. } => {
                 if let Some(mut message) = self.in_flight.remove(&sent.0) {

@@ -7,6 +7,7 @@ use glassraft_base::Behaviour;
 
 /// The inflated bytes of a link are no recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DecodeError {
     /// A part is cut off or invalid.
     Unreadable {

@@ -53,7 +53,7 @@ fn texts_of(item: Item) -> Vec<Text> {
             let on = |system: &_| Lesson::parse_on(lesson.source, Some(*system)).unwrap();
             let first = Lesson::parse(lesson.source).unwrap();
             let all = first.systems().iter().map(on);
-            all.flat_map(|lesson| lesson.texts()).collect()
+            all.flat_map(|parsed| parsed.texts()).collect()
         }
     }
 }

@@ -111,7 +111,7 @@ impl Header {
                 parse_settings_of(&self.systems, value, options, settings).map_err(located)?;
             }
             "picture" => {
-                self.picture = Some(ViewKind::read(value, &self.systems).map_err(located)?)
+                self.picture = Some(ViewKind::read(value, &self.systems).map_err(located)?);
             }
             "audience" if value == "beginners" => self.is_for_beginners = true,
             "audience" => return Err(error("an audience; the only one is `beginners'")),

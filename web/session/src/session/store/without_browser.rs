@@ -9,7 +9,7 @@ use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_lessons::task::TaskSource;
 use glassraft_run::Run;
 use glassraft_share::Start;
-use glassraft_world::{EventId, SystemKind};
+use glassraft_world::{EventId, Setup, SystemKind};
 
 use crate::model::{CommandError, Speed};
 use crate::session::cluster::captions::narration::narrate;
@@ -39,8 +39,13 @@ impl Store {
             seed,
             system,
         };
-        let player = start.setup().and_then(|setup| fresh(setup, seed));
-        let store = Self::detached(player.expect("the setup is valid").into());
+        Self::stepping_through_with(start.setup().expect("the setup is valid"), seed)
+    }
+
+    /// The same screen with any setup.
+    pub fn stepping_through_with(setup: Setup, seed: u64) -> Self {
+        let system = setup.system;
+        let store = Self::detached(fresh(setup, seed).expect("the setup is valid").into());
         let line = write_line(system, first_key(system), "emma", false);
         store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
         store

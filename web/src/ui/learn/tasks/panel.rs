@@ -20,6 +20,8 @@ use super::goals::goals;
 use super::hand_in::{TaskProps, student_actions};
 use super::solved_task::{SolvedButtons, why};
 
+const NEWEST_HINT: &str = "newest-hint";
+
 #[component]
 pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
     let rules = use_rules_on_request();

@@ -17,7 +17,7 @@
 //! # Exit statuses
 //!
 //! A subcommand that judges something or answers a question ends with a `Status`, whose variants state the rule. Any error
-//! counts as invalid input, and gives the status 2. Scripts rely on the released output, so only a terminal gets newer wording.
+//! counts as invalid input, and gives the status 2.
 //!
 //! # Adding a subcommand
 //!

@@ -23,11 +23,15 @@ fn an_impossible_table_is_refused() {
 }
 
 #[test]
-fn the_plain_notation_keeps_its_meaning_and_names_the_other_reading() {
-    let plain = output(&["timing", "timeouts 150 200 300; n2 n3 down"], b"");
-    assert!(plain.status.success());
-    assert!(text(&plain.stdout).starts_with("3 nodes;"));
-    assert_eq!(text(&plain.stderr).lines().count(), 3);
-    let spoken = output(&["timing", "timeouts 150 200 300; n2 and n3 crashed"], b"");
-    assert_eq!(spoken.status.code(), Some(2));
+fn an_ambiguous_question_is_refused_with_its_readings() {
+    for nodes in ["n2 n3 down", "n2 and n3 crashed"] {
+        let question = format!("timeouts 150 200 300; {nodes}");
+        let refused = output(&["timing", &question], b"");
+        assert_eq!(refused.status.code(), Some(2));
+        let readings = Vec::from_iter(text(&refused.stderr).lines().skip(1).map(str::to_owned));
+        assert_eq!(readings.len(), 2, "{readings:?}");
+        for reading in readings {
+            assert!(output(&["timing", &reading], b"").status.success());
+        }
+    }
 }

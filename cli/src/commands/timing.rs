@@ -47,15 +47,7 @@ pub(crate) fn timing(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         ParsedTiming::Clear(question, names) => (question, names),
         ParsedTiming::Ambiguous(all) => {
             let readings = all.join("\n  ");
-            let Some(listed) = Timing::as_listed(&text) else {
-                bail!(
-                    "the question has several readings; ask the one that you mean:\n  {readings}"
-                );
-            };
-            eprintln!(
-                "glassraft: the question has several readings, and the answer is for the first; ask another if you mean it:\n  {readings}"
-            );
-            listed
+            bail!("the question has several readings; ask the one that you mean:\n  {readings}");
         }
     };
     let outcome =

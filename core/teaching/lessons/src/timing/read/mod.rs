@@ -215,22 +215,6 @@ impl Timing {
         )
     }
 
-    /// The cluster with as many nodes as timeouts, if an ambiguous text lists three or more in the plain notation.
-    /// That is the documented meaning, on which scripts rely.
-    #[must_use]
-    pub fn as_listed(text: &str) -> Option<(Box<Self>, Names)> {
-        let is_sentence = |word: &&str| {
-            is_one_of(word, "leader") || keyword(word) == Some(Token::Down) && *word != "down"
-        };
-        let said = gather(&with_logs_apart(text), &Naming::default()).ok()?;
-        let count = said.rounds.first()?.len();
-        let is_plain = count >= 3 && !words(text).iter().any(is_sentence);
-        match Self::read(&format!("{count} nodes; {text}")) {
-            Ok(ParsedTiming::Clear(timing, names)) if is_plain => Some((timing, names)),
-            _ => None,
-        }
-    }
-
     /// The line for the text in an address. Older addresses list the timeouts of all nodes without giving their number.
     #[must_use]
     pub fn line_in_address(text: &str) -> String {

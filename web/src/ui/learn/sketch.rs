@@ -40,7 +40,8 @@ fn node(word: &str, x: usize) -> Html {
     let (role, log) = word.split_at(1);
     let entries = log.match_indices(char::is_numeric).zip(0..).map(|((place, term), row)| {
         let is_open = log[place + 1..].starts_with('?');
-        let class = classes!("sketched-entry", (term == "2").then_some("second"), (term == "3").then_some("third"), is_open.then_some("open"));
+        let colour = [(term == "2").then_some("second"), (term == "3").then_some("third")];
+        let class = classes!("sketched-entry", colour, is_open.then_some("open"));
         html! { <rect {class} x="3" y={(19 + row * ROW_HEIGHT).to_string()} width="18" height="6.5" rx="2" /> }
     });
     let head = classes!(

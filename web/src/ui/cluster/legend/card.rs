@@ -131,7 +131,8 @@ pub(super) fn Card(props: &CardProps) -> Html {
             if *trigger == Trigger::Tour {
                 <div class="tour-buttons">
                     <Button test_id="mark-legend" label={help::legend()} onclick={props.on_legend.reform(|_| ())} />
-                    <Button test_id="mark-back" repeats=true label={texts::lesson_texts::back()} onclick={props.on_turn.reform(|_| false)} />
+                    <Button test_id="mark-back" repeats=true label={texts::lesson_texts::back()}
+                        onclick={props.on_turn.reform(|_| false)} />
                     <Button weight={Weight::Primary} test_id="mark-next" repeats=true label={onwards}
                         onclick={props.on_turn.reform(|_| true)} />
                 </div>

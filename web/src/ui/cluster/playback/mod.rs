@@ -190,7 +190,8 @@ pub(crate) fn TimeTools() -> Html {
                 <RunUntil on_done={&done} />
             }) }
             if has_branches {
-                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], DialogSize::Wide, html! {
+                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()],
+                    DialogSize::Wide, html! {
                     <BranchList on_done={&done} />
                 }) }
             }

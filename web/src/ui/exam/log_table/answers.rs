@@ -79,7 +79,8 @@ fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
 fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
     let example = |(number, (label, asked)): (usize, &(String, Asked))| {
         html! {
-            <Button test_id={format!("show-{}-{number}", card.id)} label={label.clone()} weight={Weight::Link} is_pressed={shown == Some(*asked)}
+            <Button test_id={format!("show-{}-{number}", card.id)} label={label.clone()} weight={Weight::Link}
+                is_pressed={shown == Some(*asked)}
                 title={matches!(asked, Asked::Leader(_)).then(log_table::show_how)} onclick={show_example(store, *asked)} />
         }
     };

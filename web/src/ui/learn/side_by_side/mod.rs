@@ -307,7 +307,8 @@ fn Others(props: &OthersProps) -> Html {
         .filter(|(lesson, _)| lesson.source != props.source.text());
     let button = |(lesson, title): &(&'static glassraft_lessons::lesson::BuiltInLesson, String)| {
         let open = SessionCommand::OpenLesson(Rc::new(LessonSource::BuiltIn(lesson)));
-        html! { <Button test_id={format!("lesson-{}", lesson.name)} label={title.clone()} weight={Weight::Link} onclick={store.on_click(open)} /> }
+        let test_id = format!("lesson-{}", lesson.name);
+        html! { <Button {test_id} label={title.clone()} weight={Weight::Link} onclick={store.on_click(open)} /> }
     };
     html! {
         <footer class="card">

@@ -58,7 +58,10 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
             pair.set(new);
         });
         html! {
-            <label class="labelled"><span>{ label }</span><Select {test_id} options={names} selected={index} on_select={on_choose} /></label>
+            <label class="labelled">
+                <span>{ label }</span>
+                <Select {test_id} options={names} selected={index} on_select={on_choose} />
+            </label>
         }
     };
     let onclick = store.on_click(SessionCommand::CompareBranches(chosen));

@@ -1,4 +1,4 @@
-# Tests every change, and publishes the app and the manual of the main branch: docs/publishing.md.
+# Tests every change, and publishes the app and the manual of the main branch: docs/installing.md.
 name: pages
 
 on:

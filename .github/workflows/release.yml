@@ -1,4 +1,4 @@
-# Builds what people download when a version is tagged: docs/publishing.md.
+# Builds what people download when a version is tagged: docs/installing.md.
 name: release
 
 on:

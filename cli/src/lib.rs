@@ -23,6 +23,7 @@
 //!
 //! A subcommand needs a module in `commands/`, a line in `COMMANDS`, and a topic with examples in `help/topics.rs`. It takes
 //! the common options from `arguments/`, and writes files with `save`, which tells the user if one is replaced.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod app_files;
 mod arguments;

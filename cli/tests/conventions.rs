@@ -261,7 +261,7 @@ fn a_page_of_the_manual_has_several_names() {
     }
     for (name, heading) in [
         ("task check", "# Homework"),
-        ("docs/embedding.md#good-to-know", "## Embedding"),
+        ("docs/embedding.md#good-to-know", "### Embedding"),
         ("paper", "## How etcd differs"),
         ("paper#elections", "### Elections"),
         ("simulation", "## What is real"),
@@ -269,11 +269,15 @@ fn a_page_of_the_manual_has_several_names() {
         ("internal-limits#the-checks", "## The checks"),
         ("kubernetes", "## Kubernetes"),
         ("languages", "## Languages"),
-        ("redis#after-a-crash", "## Redis"),
+        ("redis#after-a-crash", "### What Redis loses"),
         ("zookeeper", "## ZooKeeper"),
+        ("rules#how-to-break-a-rule", "### How to break a rule"),
+        ("page#the-trace-of-a-lab", "## 4. See how"),
     ] {
         assert!(page(name).starts_with(heading), "{name}");
     }
+    let moved = run(&folder, "manual --print methods#figure-16");
+    assert!(text(&moved.stderr).contains("core/teaching/experiments/README.md"));
     let section = page("soak");
     assert_eq!(section.matches("## ").count(), 1);
     assert!(!section.contains("<a id") && !section.contains("<!--"));

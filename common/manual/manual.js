@@ -7,10 +7,10 @@ const create = (tag, properties) => Object.assign(document.createElement(tag), p
 // The app keeps its theme under the same key.
 const THEME_KEY = "glassraft.theme";
 
-// A page that has moved lists the new place of each section.
-const followMove = () => {
-  const section = document.getElementById(location.hash.slice(1))?.closest("li");
-  location.replace((section ?? document).querySelector("article a[href]").href);
+// A page lists the new place of each section that has left it. If the whole page has moved, its first link leads to the new one.
+const newAddress = () => {
+  const section = document.getElementById(location.hash.slice(1))?.closest(".moved li");
+  return (section ?? (root.dataset.moved === "true" ? document : null))?.querySelector("article a[href]").href;
 };
 
 const offerTheme = (button) => {
@@ -144,7 +144,8 @@ try {
 }
 
 addEventListener("DOMContentLoaded", () => {
-  if (root.dataset.moved === "true") return followMove();
+  const moved = newAddress();
+  if (moved) return location.replace(moved);
   offerTheme(document.querySelector(".theme"));
   offerSearch(document.querySelector("form"));
   offerContents(document.querySelector(".menu"), document.querySelector(".contents"));

@@ -59,7 +59,7 @@ fn an_old_address_leads_to_its_new_page_even_without_a_network() -> Result<()> {
         page.wait_for("the page to be kept", IS_KEPT)?;
         page.stop_server();
         open_manual(page, "embedding.html#good-to-know")?;
-        page.wait_for("the new page", "location.href.includes('publishing.html#')")?;
+        page.wait_for("the new page", "location.href.includes('installing.html#')")?;
         page.wait_for_text("manual-text", "view=embed")?;
         page.check_accessibility()?;
         // The browser reports each request that the host has refused.

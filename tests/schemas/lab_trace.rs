@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::by_hand::{Lab, read};
 
-const MANUAL: &str = include_str!("../../docs/lab-traces.md");
+const MANUAL: &str = include_str!("../../docs/formats.md");
 
 /// The schema accepts the manual's example and every kind of event, and requires the same fields as the reader.
 #[test]

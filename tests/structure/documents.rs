@@ -8,7 +8,7 @@ use super::sources::Sources;
 const ENDINGS: [&str; 6] = [".rs", ".toml", ".css", ".html", ".js", ".json"];
 
 /// The document with examples for test suites.
-const EXAMPLES: &str = "docs/test-suites.md";
+const EXAMPLES: &str = "docs/live.md";
 
 /// Complaints about links to missing files, and about missing files and folders in backticks.
 pub(crate) fn missing_paths(sources: &Sources, root: &Path) -> Vec<String> {

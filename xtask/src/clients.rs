@@ -1,6 +1,6 @@
 //! The tests of other projects' etcd clients, with a simulated cluster in place of etcd.
 //!
-//! `docs/verification.md` lists the results. The examples in `docs/test-suites.md` are tests, too.
+//! `docs/measurements.md` lists the results. The examples in `docs/live.md` are tests, too.
 
 mod clientv3;
 mod etcd3;
@@ -22,14 +22,14 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::thread::{self, ScopedJoinHandle};
 
-/// Tests that cannot pass. `docs/verification.md` has the reasons.
+/// Tests that cannot pass. `docs/measurements.md` has the reasons.
 const SKIPPED_BY_PYTHON: [&str; 1] = ["tests/integration/test_auth.py::test_auth"];
 const SKIPPED_BY_RUST: [&str; 1] = ["test_auth"];
 
 /// Tests the fixtures, and in a full run the clients, too.
 pub(crate) fn test(tools: &Tools, is_full: bool) -> Result<()> {
     programs::build(&["glassraft", conformance::PROGRAM])?;
-    // The examples of `docs/test-suites.md` need the program on the search path.
+    // The examples of `docs/live.md` need the program on the search path.
     let path = with_path(
         programs::file("glassraft")
             .parent()

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, bail};
 use axum::Router;
 use clap::{Arg, ArgMatches, Command};
-use glassraft_manual::{address, headings, moved_pages, moved_sections};
+use glassraft_manual::{Place, address, headings, moved_pages, new_place};
 
 use crate::arguments::{repeatable, subcommand, switch, value, values};
 use crate::built_in::similar;
@@ -85,11 +85,8 @@ fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
         if let Some(known) = manual_page(typed) {
             return find(known);
         }
-        if let Some((target, start)) = other_name(name) {
-            return match find(&format!("{target}#{anchor}")) {
-                Ok(found) if !anchor.is_empty() => Ok(found),
-                _ => find(&format!("{target}#{start}")),
-            };
+        if let Some(moved) = moved_pages().find(|it| page_name(it.old.file) == name) {
+            return follow(new_place(moved.old.file, anchor).unwrap_or(moved.new));
         }
         match similar(
             name,
@@ -105,23 +102,28 @@ fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
     if anchor.is_empty() {
         return Ok((whole, text));
     }
-    let part = section(file, text, anchor).with_context(|| {
+    if let Some(place) = new_place(file, anchor) {
+        return follow(place);
+    }
+    let part = section(text, anchor).with_context(|| {
         let known = Vec::from_iter(headings(text).into_iter().map(|it| it.anchor)).join(", ");
         format!("the page `{name}' has no section `{anchor}'; its sections are {known}")
     })?;
     Ok((format!("{whole}#{anchor}"), part))
 }
 
-/// The page and the section for the name of a page that has moved.
-fn other_name(name: &str) -> Option<(&'static str, &'static str)> {
-    let moved = moved_pages().find(|it| page_name(it.old.file) == name)?;
-    Some((page_name(moved.new.file), moved.new.anchor))
+/// What `find` gives for the place to which an old address leads.
+fn follow(place: Place) -> anyhow::Result<(String, &'static str)> {
+    if let Some(file) = place.beside_the_code() {
+        bail!(
+            "that text is no longer in the manual, but in the file {file} of Glassraft's sources"
+        );
+    }
+    find(&format!("{}#{}", place.file, place.anchor))
 }
 
-/// The section that has an anchor or once had it, with its subsections. `text` is the Markdown of `file`.
-fn section<'a>(file: &str, text: &'a str, anchor: &str) -> Option<&'a str> {
-    let moved = moved_sections(file).find(|it| it.old.anchor == anchor);
-    let anchor = moved.map_or(anchor, |it| it.new.anchor);
+/// The section that has an anchor, with its subsections.
+fn section<'a>(text: &'a str, anchor: &str) -> Option<&'a str> {
     let all = headings(text);
     let place = all.iter().position(|it| it.anchor == anchor)?;
     let next = all[place + 1..]

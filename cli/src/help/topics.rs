@@ -37,7 +37,7 @@ pub(super) const GROUPS: [(&str, &[Topic]); 6] = [
 const EVERYONE: &[Topic] = &[
     Topic {
         name: "open",
-        page: "command-line.md#open",
+        page: "command-line.md#opening-a-run-a-lesson-or-an-answer",
         examples: &[
             ("Watch a built-in lesson", "glassraft open an-election"),
             ("Look at a saved run", "glassraft open lecture.json"),
@@ -45,7 +45,7 @@ const EVERYONE: &[Topic] = &[
     },
     Topic {
         name: "search",
-        page: "command-line.md#search",
+        page: "command-line.md#opening-a-run-a-lesson-or-an-answer",
         examples: &[
             (
                 "Ask in your own words",
@@ -78,7 +78,7 @@ const EVERYONE: &[Topic] = &[
 const TEACHING: &[Topic] = &[
     Topic {
         name: "class",
-        page: "class.md",
+        page: "lecture.md#class-voting",
         examples: &[
             (
                 "Let the class vote during a lesson",
@@ -135,7 +135,7 @@ const TEACHING: &[Topic] = &[
     },
     Topic {
         name: "experiment",
-        page: "experiments.md",
+        page: "lecture.md#experiments",
         examples: &[
             (
                 "Compare two ranges of election timeouts",
@@ -182,7 +182,7 @@ const EXAMS: &[Topic] = &[
     },
     Topic {
         name: "timing",
-        page: "timing.md",
+        page: "tables.md#timing-with-given-numbers",
         examples: &[
             (
                 "Find out which of three nodes wins",
@@ -204,7 +204,7 @@ const EXAMS: &[Topic] = &[
     },
     Topic {
         name: "explore",
-        page: "explore.md",
+        page: "exam-questions.md#searching-all-states",
         examples: &[
             (
                 "See what goes wrong if nodes forget their votes",
@@ -222,7 +222,7 @@ const EXAMS: &[Topic] = &[
     },
     Topic {
         name: "practice",
-        page: "practice.md",
+        page: "exam-questions.md#testing-yourself-with-generated-questions",
         examples: &[
             (
                 "Practise two kinds of questions",
@@ -276,7 +276,7 @@ const IMPLEMENTING: &[Topic] = &[
     },
     Topic {
         name: "soak",
-        page: "command-line.md#soak",
+        page: "command-line.md#searching-for-violations",
         examples: &[
             (
                 "Check five random runs of the simulated etcd",
@@ -290,7 +290,7 @@ const IMPLEMENTING: &[Topic] = &[
     },
     Topic {
         name: "grade",
-        page: "your-own-nodes.md#for-teachers",
+        page: "your-own-nodes.md#grading-students-programs",
         examples: &[
             (
                 "Grade three challenges, and save the grades",
@@ -322,7 +322,7 @@ const TESTING: &[Topic] = &[
     },
     Topic {
         name: "check",
-        page: "command-line.md#check",
+        page: "command-line.md#judging-a-recorded-history",
         examples: &[
             (
                 "Judge two histories",
@@ -339,7 +339,7 @@ const TESTING: &[Topic] = &[
 const SCRIPTS: &[Topic] = &[
     Topic {
         name: "exec",
-        page: "command-line.md#exec",
+        page: "command-line.md#running-console-commands",
         examples: &[
             (
                 "Crash the leader, and wait for the next one",
@@ -353,7 +353,7 @@ const SCRIPTS: &[Topic] = &[
     },
     Topic {
         name: "run",
-        page: "command-line.md#run",
+        page: "command-line.md#replaying-a-run",
         examples: &[
             (
                 "Print the events of a saved run",
@@ -367,7 +367,7 @@ const SCRIPTS: &[Topic] = &[
     },
     Topic {
         name: "link",
-        page: "command-line.md#links",
+        page: "command-line.md#opening-a-run-a-lesson-or-an-answer",
         examples: &[(
             "Share a saved run",
             "glassraft link lecture.json --base-url https://example.org/raft/",
@@ -375,7 +375,7 @@ const SCRIPTS: &[Topic] = &[
     },
     Topic {
         name: "unlink",
-        page: "command-line.md#links",
+        page: "command-line.md#opening-a-run-a-lesson-or-an-answer",
         examples: &[(
             "Save a link as a file that you can edit",
             "glassraft unlink 'nodes=3&seed=42' > scenario.json",

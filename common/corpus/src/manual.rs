@@ -7,13 +7,11 @@ use glassraft_search::{Entry, Kind};
 use crate::blocks::{Block, CELLS, blocks};
 use crate::sources;
 
-const CONTRIBUTORS: &str = "For contributors";
-
-/// The pages that are not searched: the list of lessons and the changelog only repeat what is found elsewhere.
-const LEFT_OUT: [&str; 2] = ["lessons.md", "upgrading.md"];
+/// The page that is not searched, because it only lists the lessons, which are found themselves.
+const LEFT_OUT: &str = "lessons.md";
 
 /// How the addresses of the sections begin whose lists have items of the form `Term: definition`.
-const DEFINING: [&str; 2] = ["manual/glossary.html", "manual/properties.html#the-safety"];
+const DEFINING: [&str; 2] = ["manual/glossary.html", "manual/page.html#the-safety"];
 
 /// The entries of the manual. A table's row is left out if it is about a rule change among the `others`, the entries outside the manual.
 pub(crate) fn entries(others: &[Entry]) -> Result<Vec<Entry>> {
@@ -23,7 +21,7 @@ pub(crate) fn entries(others: &[Entry]) -> Result<Vec<Entry>> {
         .collect();
     let mut found = Vec::new();
     for chapter in chapters(&sources::read("docs/SUMMARY.md")?) {
-        if chapter.part != CONTRIBUTORS && !LEFT_OUT.contains(&chapter.file.as_str()) {
+        if chapter.file != LEFT_OUT {
             found.extend(page(
                 &chapter,
                 &sources::read(&format!("docs/{}", chapter.file))?,

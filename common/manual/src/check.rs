@@ -50,7 +50,10 @@ pub(crate) fn broken_redirects(
     };
     table
         .iter()
-        .filter(|it| !exists_once(it.old) || !exists_once(it.new))
+        // The old page has a link to a place beside the code, which `broken_links` checks.
+        .filter(|it| {
+            !exists_once(it.old) || it.new.beside_the_code().is_none() && !exists_once(it.new)
+        })
         .map(|it| format!("redirects.txt: {}", it.old.address()))
         .collect()
 }

@@ -8,12 +8,13 @@
 //!   In the repository, where no app is running, it stays a plain picture.
 //!
 //! `released.txt` lists the addresses that must keep working. For those that the Markdown no longer has, `redirects.txt` names
-//! today's place: an old anchor is added to that heading, and an old page forwards its reader there.
+//! today's place: an old anchor is added to that heading if it is on the same page, and otherwise the old page forwards its reader there.
 //!
 //! Every installation compiles this crate, which is why it uses only a Markdown library rather than a site generator.
 
 mod article;
 mod check;
+mod forwarding;
 mod layout;
 mod links;
 mod outline;
@@ -23,5 +24,5 @@ mod site;
 mod tests;
 
 pub use outline::{Chapter, Heading, address, anchor, chapters, headings};
-pub use redirects::{Place, Redirect, moved_pages, moved_sections};
+pub use redirects::{Place, Redirect, moved_pages, new_place};
 pub use site::Manual;

@@ -7,11 +7,11 @@ use std::io::{Error, Result};
 use std::path::Path;
 
 use crate::article::{Article, escape};
-use crate::check;
 use crate::layout::Page;
-use crate::links::{Links, is_picture, to_top};
+use crate::links::{Links, is_picture};
 use crate::outline::{Chapter, chapters, headings};
-use crate::redirects::{Place, Redirect, moved_pages, moved_sections, redirects};
+use crate::redirects::{moved_pages, redirects};
+use crate::{check, forwarding};
 
 const SUMMARY: &str = "docs/SUMMARY.md";
 
@@ -36,6 +36,10 @@ impl Manual {
             repository,
         };
         let mut files = BTreeMap::new();
+        for moved in moved_pages() {
+            let page = forwarding::page(root, moved, &chapters, &mut links);
+            files.insert(moved.old.address(), page.into_bytes());
+        }
         while let Some(source) = links.needed.pop_first() {
             let address = links.address(&source);
             // A wrong link does not stop the app from being built. `broken_links` reports it.
@@ -45,10 +49,6 @@ impl Manual {
             if is_there && !files.contains_key(&address) {
                 files.insert(address, file(root, &source, &chapters, &mut links)?);
             }
-        }
-        for moved in moved_pages() {
-            let page = forwarding_page(root, moved, &chapters);
-            files.insert(moved.old.address(), page.into_bytes());
         }
         let styles = read(root, "web/style/scales.css")? + &read(root, "common/manual/manual.css")?;
         for (address, text) in [
@@ -118,7 +118,12 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
     // Any other file with front matter, such as a lesson, is linked as an example of its format.
     let (headings, body) = if source.ends_with(".md") && !text.starts_with("---") {
         let article = Article { root, source, page };
-        (headings(&text), article.render(&text, links))
+        let moved = forwarding::sections(
+            root,
+            source.strip_prefix("docs/").unwrap_or_default(),
+            links,
+        );
+        (headings(&text), article.render(&text, links) + &moved)
     } else {
         let name = escape(source);
         let code = escape(&text);
@@ -133,41 +138,6 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
         body: &body,
     };
     Ok(shown.render(chapters).into_bytes())
-}
-
-/// What stands at the address of a page that has moved. `manual.js` follows the link in the list item that has the wanted anchor,
-/// or else the first link.
-fn forwarding_page(root: &Path, moved: Redirect, chapters: &[Chapter]) -> String {
-    let address = &moved.old.address();
-    let title = &title_of(root, moved.new);
-    let link = |place: Place| {
-        let top = to_top(address);
-        let words = escape(&title_of(root, place));
-        format!(r#"<a href="{top}{}">{words}</a>"#, place.address())
-    };
-    let mut sections = String::new();
-    for Redirect { old, new } in moved_sections(moved.old.file) {
-        sections += &format!(r#"<li id="{}">{}</li>"#, old.anchor, link(new));
-    }
-    let heading = escape(title);
-    let target = link(moved.new);
-    let shown = Page {
-        address,
-        title,
-        headings: &[],
-        body: &format!(
-            "<h1>{heading}</h1>\n<p>This page has moved to {target}.</p>\n<ul>{sections}</ul>"
-        ),
-    };
-    shown.render(chapters)
-}
-
-/// The heading of a page or a section. It is empty if there is no such place, which `broken_links` reports.
-fn title_of(root: &Path, place: Place) -> String {
-    let text = read(root, &format!("docs/{}", place.file)).unwrap_or_default();
-    let mut all = headings(&text).into_iter();
-    let found = all.find(|it| place.anchor.is_empty() || it.anchor == place.anchor);
-    found.map(|it| it.title).unwrap_or_default()
 }
 
 /// An exercise with its title in the place of its front matter.

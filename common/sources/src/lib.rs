@@ -19,7 +19,7 @@ use fnv::FnvHasher;
 const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
 
 /// The files and folders that the app is built from, relative to the root of the repository.
-pub const SOURCES: [&str; 16] = [
+pub const SOURCES: [&str; 17] = [
     "core",
     "common",
     "web",
@@ -33,6 +33,7 @@ pub const SOURCES: [&str; 16] = [
     "ARCHITECTURE.md",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
+    "cli/README.md",
     "cli/tests/example.rs",
     "examples",
     "tests/README.md",

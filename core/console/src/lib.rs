@@ -12,6 +12,7 @@
 //! client program of the system. Whatever takes time is a `Process` (`context.rs`), which is polled.
 //!
 //! To add a command of the lab, begin with a row of the table in `lab/help.rs`.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod admin;
 mod advance;

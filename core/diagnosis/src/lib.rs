@@ -7,6 +7,7 @@
 //! Above all, it must never blame a correct lab. A trace shows when a handler began and ended, but not when it held its
 //! lock, so any state in between justifies its reply. Goroutines send late, so a request is never compared with the
 //! present state of its sender. Whatever the trace leaves open is excused, and the verdict says what was not checked.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod describe;
 mod entries;

@@ -25,6 +25,7 @@
 //! - `state.rs`, `steps.rs`: a state, and its successors;
 //! - `seen_states.rs`, `job.rs`, `search.rs`: the set of states, and the search;
 //! - `path_as_script.rs`: a finding as console lines.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod error;
 mod goal;

@@ -6,6 +6,7 @@
 //! The answers rest on a model of Figure 2 with one [`Round`] for each term, and not on the raft crate. A "no" names
 //! the [`Property`] that the table violates. A "yes" comes with an [`Example`], which has been played by the rules of
 //! Figure 2 and ends in exactly the table. An answer that is neither says so.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod answers;
 mod candidate;

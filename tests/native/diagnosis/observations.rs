@@ -158,7 +158,7 @@ fn unanswered(lab: &mut Timed, round: usize) -> &mut Timed {
 fn is_strong(kind: &'static str, lab: &Timed) {
     let found = [Some(true), None, Some(false)].map(|result| lab.kind(result));
     assert_eq!(found, [Some((kind, false)), Some((kind, false)), None]);
-    assert!(include_str!("../../../docs/lab-traces.md").contains(&format!("`{kind}`")));
+    assert!(include_str!("../../../core/diagnosis/README.md").contains(&format!("`{kind}`")));
 }
 
 /// The sign is a possibility, and only in a test that failed.

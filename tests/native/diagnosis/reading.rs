@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::by_hand::{Lab, read};
 
-const MANUAL: &str = include_str!("../../../docs/lab-traces.md");
+const MANUAL: &str = include_str!("../../../docs/formats.md");
 
 /// A trace in which node 1 votes for an empty log, and the line of that vote.
 fn with_mistake() -> (String, u32) {

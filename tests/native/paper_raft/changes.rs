@@ -94,11 +94,9 @@ fn each_change_does_what_it_says() {
 
 #[test]
 fn every_change_is_documented() {
-    let page = include_str!("../../../docs/rules.md");
     let mut lab = Lab::with_setup(setup(3), 1);
     let help = printed(&lab.type_line(n(1), "help set"));
     for change in PaperRule::ALL.iter().flat_map(|rule| rule.changes()) {
-        assert!(page.contains(&format!("`{change}`")), "{change}");
         assert!(help.contains(&format!("  {change} ")), "{change}");
         let line = format!("set break {change}");
         assert_eq!(complete(lab.run.frame(), &line)[0], line + " ");
@@ -108,7 +106,8 @@ fn every_change_is_documented() {
 #[test]
 fn the_examples_of_exam_questions_work() {
     let page = include_str!("../../../docs/exam-questions.md");
-    let blocks: Vec<&str> = page.split("```").skip(1).step_by(2).collect();
+    let fenced = page.split("```").skip(1).step_by(2);
+    let blocks: Vec<&str> = fenced.filter(|it| it.starts_with("console")).collect();
     assert!(blocks.len() > 10);
     for block in blocks {
         let first = block.lines().nth(1).expect("it names its cluster");

@@ -255,20 +255,3 @@ fn an_overstated_match_index_does_harm_once_old_entries_are_counted() {
     };
     assert!(violates(&both) && !violates(&both[..1]) && !violates(&both[1..]));
 }
-
-/// The manual lists each change once, in a row with its verdict.
-#[test]
-fn the_manual_lists_each_verdict() {
-    let page = include_str!("../../../docs/rules.md");
-    let (_, tables) = page.split_once("### Verdicts").unwrap();
-    let mut missing = Vec::new();
-    for &change in RuleChange::ALL {
-        let name = format!("`{change}`");
-        let start = format!("| {} |", ChangeVerdict::of(change));
-        let rows = Vec::from_iter(tables.lines().filter(|line| line.contains(&name)));
-        if rows.len() != 1 || !rows[0].starts_with(&start) {
-            missing.push(format!("{start} {name}"));
-        }
-    }
-    assert!(missing.is_empty(), "missing:\n{}", missing.join("\n"));
-}

@@ -1,5 +1,5 @@
 # What each breakable rule protects, followed by its source. Keep every condition, because the statements are false
-# without them. The table in docs/rules.md repeats the English sentences word for word.
+# without them.
 
 forget-vote = If every node remembers its vote across restarts, two candidates cannot both win a majority in the same term. (Raft paper, §5.2 and Figure 2)
 acknowledge-unsynced = If nodes acknowledge an entry only once it is on disk, a committed entry survives a power failure. (Raft paper, Figure 2)

@@ -64,7 +64,7 @@ const FILES: [(&str, &[&str]); 9] = [
     ("integration/clientv3/naming", &[]),
 ];
 
-/// Tests that cannot pass, or not always. `docs/verification.md` has the reasons.
+/// Tests that cannot pass, or not always. `docs/measurements.md` has the reasons.
 const SKIPPED: [&str; 10] = [
     "TestBalancerSupportLearner",
     "TestBalancerUnderServerStopInflightSerializableGetOnRestart",

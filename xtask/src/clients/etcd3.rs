@@ -8,7 +8,7 @@ use std::path::Path;
 /// The folder with the client and packages of its time.
 pub(super) const PACKAGES: &str = "packages-of-etcd3";
 
-/// Tests that cannot pass. `docs/verification.md` has the reasons.
+/// Tests that cannot pass. `docs/measurements.md` has the reasons.
 const SKIPPED: [&str; 4] = [
     "TestEtcd3::test_get_key_serializable",
     "TestEtcd3::test_get_prefix_serializable",

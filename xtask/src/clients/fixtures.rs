@@ -1,5 +1,5 @@
 //! The fixtures for pytest and for JavaScript, which come with the program, and their examples in
-//! `docs/test-suites.md`.
+//! `docs/live.md`.
 
 use super::{folder, pytest, run};
 use crate::run::{command, copy_folder};

@@ -1,8 +1,8 @@
 //! How the app is brought into the state that each still picture shows.
 
-/// The functions that the steps of a picture can call. `example` types the first console block of the picture's guide.
+/// The functions that the steps of a picture can call. `example` types the console block above the picture in the manual.
 pub(super) const FUNCTIONS: &str = "
-    const [trace, guide] = arguments;
+    const [trace, lines] = arguments;
     const find = id => document.querySelector(`[data-testid=${id}]`);
     const until = async selector => { while (!document.querySelector(selector)) await tick(100); };
     const play = async frames => { for (let frame = 0; frame < frames; frame++) await tick(100); };
@@ -27,7 +27,7 @@ pub(super) const FUNCTIONS: &str = "
     };
     const example = async () => {
         await press('+', 3);
-        for (const line of guide.match(/```console\\n(.*?)\\n```/s)[1].split('\\n')) await type(line.replace(/ +#.*/, ''));
+        for (const line of lines.split('\\n')) await type(line.replace(/ +#.*/, ''));
         await press('-', 3);
     };
     await until('body:not(:has(#start))');";

@@ -81,9 +81,9 @@ impl Still {
         session.set_view(self.view)?;
         session.go(url)?;
         let trace = fs::read_to_string(crate::root().join("cli/tests/longest-log.jsonl"))?;
-        let guide = guide(self.name());
+        let example = example_above(self.name())?;
         let script = format!("{FUNCTIONS} {}; await play(12)", self.steps);
-        session.run(&script, &[json!(trace), json!(guide)])?;
+        session.run(&script, &[json!(trace), json!(example)])?;
         let screenshot = crate::target().join("still.png");
         session.screenshot(&screenshot)?;
         let file = crate::root().join(format!("docs/pictures/{}.png", self.name));
@@ -103,11 +103,17 @@ fn reduce_colours(screenshot: &Path, file: &Path) -> Result<()> {
     check(ffmpeg.args(["-vf", filter, "-pred", "none"]).arg(file))
 }
 
-/// The page that has a picture's name, or the section in which one of the other systems shows it.
-fn guide(name: &str) -> Option<String> {
-    let read = |page: &str| fs::read_to_string(crate::root().join(format!("docs/{page}.md"))).ok();
-    let systems = read("other-systems")?;
-    let picture = format!("(pictures/{name}.png)");
-    let section = systems.split("\n## ").find(|it| it.contains(&picture));
-    section.map(str::to_owned).or_else(|| read(name))
+/// The lines of the console block that stands directly above a picture in the manual.
+fn example_above(name: &str) -> Result<Option<String>> {
+    let docs = crate::root().join("docs");
+    for chapter in glassraft_manual::chapters(&fs::read_to_string(docs.join("SUMMARY.md"))?) {
+        let page = fs::read_to_string(docs.join(chapter.file))?;
+        if let Some((above, _)) = page.split_once(&format!("(pictures/{name}.png)")) {
+            let block = above
+                .rsplit_once("```console\n")
+                .and_then(|(_, rest)| rest.split_once("\n```"));
+            return Ok(block.map(|(lines, _)| lines.to_owned()));
+        }
+    }
+    Ok(None)
 }

@@ -1,4 +1,4 @@
-//! The answer as JSON. `docs/explore.md` describes the fields.
+//! The answer as JSON. `docs/formats.md` describes the fields.
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explore::Outcome;

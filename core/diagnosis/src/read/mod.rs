@@ -1,4 +1,4 @@
-//! Reads the lines of a trace, whose format `docs/lab-traces.md` describes.
+//! Reads the lines of a trace, whose format `docs/formats.md` describes.
 
 mod fields;
 mod items;

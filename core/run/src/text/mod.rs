@@ -2,7 +2,7 @@
 //!
 //! Two runs are the same if their lines are. [`TraceHash`] is a hash of the lines. JSON in them is
 //! that of [`glassraft_base::etcd_api::gateway`].
-#![doc = include_str!("../../../../docs/trace.md")]
+#![cfg_attr(doc, doc = include_str!("README.md"))]
 
 mod action;
 mod escape;

@@ -19,6 +19,7 @@
 //! All time limits are the defaults (`raft_multiplier` 5). Only Autopilot changes the servers. Values
 //! are text. Of the checks that an agent makes, only those with a TTL exist: nothing else runs on the
 //! nodes that could be checked. There are no access rules, and one data centre.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod address;
 mod agent;

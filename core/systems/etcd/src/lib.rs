@@ -5,6 +5,7 @@
 //! - `clients/`: requests with their deadlines and retries, streams, and the workload;
 //! - `admin.rs`: membership, leadership, options and restored clusters;
 //! - `system.rs`: the dispatch of actions and timers to all of these.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod admin;
 mod clients;

@@ -24,6 +24,7 @@
 //!
 //! [`Action::Output`]: glassraft_world::Action::Output
 //! [`NodeEvent::Heard`]: glassraft_world::NodeEvent::Heard
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod answers;
 mod clients;

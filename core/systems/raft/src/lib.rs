@@ -24,6 +24,7 @@
 //! A configuration is a subset of the nodes with which the run began, so tables, the search and the pictures keep one
 //! row for each node, and a node outside the configuration idles until a leader adds it. A snapshot travels in one chunk. The store
 //! remembers every client for ever.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod adjusted;
 mod candidate;

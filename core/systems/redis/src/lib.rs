@@ -17,6 +17,7 @@
 //! `SHUTDOWN` and a copy of the primary's data write to the disk, and with `appendonly` every write; the
 //! rules of `save` need at least a minute. There is one database, and no Lua but the usual script that
 //! releases a lock.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod address;
 mod clients;

@@ -17,6 +17,7 @@
 //! close at once. `DIFF`, the changes behind it and `NEWLEADER` are one message. There are no observers,
 //! permissions or quotas, and the ensemble cannot be changed. `ls -R` and `deleteall` read a subtree with one
 //! request.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod address;
 mod clients;

@@ -10,6 +10,7 @@
 //! run or the question, and is the key under which the work is kept. Hints, points and the order of the parts can therefore
 //! change after the link was handed out, but the hash must stay the same in every release. The number is also all that the
 //! address of a task needs to lead back to its assignment, so sessions and links know nothing of assignments.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod assignment;
 mod gradebook;

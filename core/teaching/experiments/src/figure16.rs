@@ -6,7 +6,7 @@ use crate::settings::{Kind, Settings, Start};
 use crate::span::Span;
 
 /// The times of the network and the disk are fitted to the median of 150–155 ms, because the paper does not say how the two
-/// divide its broadcast time. `docs/experiments.md` compares other assumptions.
+/// divide its broadcast time. The crate's `README.md` compares other assumptions.
 const DELAY: Span = Span::new(500, 0);
 const DISK: Span = Span::new(2_500, 0);
 

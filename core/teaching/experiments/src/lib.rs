@@ -8,6 +8,7 @@
 //! - `settings.rs`, `knob.rs`, `figure16.rs`: what can be set, the sliders, and the presets;
 //! - `notation.rs`, `parameter.rs`, `span.rs`, `csv.rs`: experiments and their results as text;
 //! - `failover.rs`, `cost.rs`, `sites.rs`: the trials, which share `cluster.rs` and `request.rs`.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod cluster;
 mod cost;

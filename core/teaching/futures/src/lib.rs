@@ -7,6 +7,7 @@
 //!
 //! A future runs on a copy of the world, because replaying would cost more the longer the run is. Its other random
 //! numbers come from a recorded action (`core/world/src/reseed.rs`), so it has a link like any branch.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod fate;
 mod question;

@@ -12,6 +12,7 @@
 //! - [`task`] judges whether a student has reached a goal;
 //! - [`timing`] says who leads, and when, for given timeouts and delays;
 //! - [`what_if`] decides what the app and the program say about a table of logs.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 pub mod automatic_writes;
 pub mod fresh_values;

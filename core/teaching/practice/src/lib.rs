@@ -17,6 +17,7 @@
 //! A [`QuestionId`] or the seed of a [`Sheet`] gives the same questions in every release. So the order of the random
 //! draws, the cases and their weights must not change: a better generator needs the next version number, beside this
 //! one. The texts may change, and so may the misconceptions that the feedback recognises.
+#![cfg_attr(doc, doc = concat!("\n", include_str!("../README.md")))]
 
 mod answer;
 mod cluster;

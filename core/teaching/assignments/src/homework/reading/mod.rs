@@ -1,4 +1,4 @@
-//! Finds out who has handed in what (`docs/hand-ins.md`).
+//! Finds out who has handed in what (`docs/homework.md`).
 //!
 //! `folders.rs` decides whether a file is one student's work or lists a class. For the latter, `wrapping.rs` first repairs
 //! the links that a mail program has broken. `delimited.rs`, `html.rs` and `json.rs` then turn their formats into tables,

@@ -30,7 +30,7 @@ class Node:
         self.send(request["src"], {**body, "in_reply_to": request["body"]["msg_id"]})
 
     def report(self, role, term, commit, log):
-        """Shows the node on the page. Each entry of the log is a term and a text: [1, "write 3"]."""
+        """Shows the node in the app. Each entry of the log is a term and a text: [1, "write 3"]."""
         line = json.dumps({"role": role, "term": term, "commit": commit, "log": log})
         print(line, file=sys.stderr, flush=True)
 

@@ -35,7 +35,7 @@ impl Node {
         self.send(&request["src"], &body);
     }
 
-    /// Shows the node on the page. Each entry of the log is a term and a text: `(1, "write 3")`.
+    /// Shows the node in the app. Each entry of the log is a term and a text: `(1, "write 3")`.
     fn report(&self, role: &str, term: u64, commit: usize, log: &[(u64, String)]) {
         let report = json!({"role": role, "term": term, "commit": commit, "log": log}).to_string();
         eprintln!("{report}");

@@ -33,6 +33,9 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - run: cargo xtask package
       - name: Play a lesson with the programs of the archive and the wheel
         run: |

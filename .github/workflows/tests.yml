@@ -45,12 +45,20 @@ jobs:
       # GitHub promises only 14 GB of free disk. These SDKs of the runner are not needed.
       - run: find /unused -mindepth 2 -delete && df -h .
       - uses: actions/checkout@v6
-      # The clients in JavaScript and Java. `cargo xtask` would install Debian's Node.js 18, and no Java.
+      # `cargo xtask` would install Debian's older Node.js and Python, and no Java.
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - if: matrix.name == 'clients' && !inputs.usual
-        run: apt-get update && apt-get install --yes --no-install-recommends default-jdk-headless maven
+        uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - if: matrix.name == 'clients' && !inputs.usual
+        run: apt-get update && apt-get install --yes --no-install-recommends maven
       # The tools that `cargo xtask` compiles.
       - uses: actions/cache@v5
         with:

@@ -31,10 +31,18 @@ pub(crate) fn listed(parts: &[String]) -> String {
 /// # Errors
 /// Standard output cannot be written to.
 pub(crate) fn print(text: &str) -> anyhow::Result<ExitCode> {
+    write(text)?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Prints a text for a command that chooses its own exit status.
+///
+/// # Errors
+/// Standard output cannot be written to.
+pub(crate) fn write(text: &str) -> anyhow::Result<()> {
     let mut output = Output::new();
     write!(output, "{text}");
-    output.flush()?;
-    Ok(ExitCode::SUCCESS)
+    output.flush().map(drop)
 }
 
 /// Buffered standard output for the text of the core. The first error is kept until the next

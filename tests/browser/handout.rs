@@ -66,8 +66,8 @@ fn is_grey(file: &Path) -> Result<bool> {
     let header = lines.collect::<Vec<_>>().concat();
     let starts = pictures.windows(header.len()).filter(|it| *it == header);
     let pages = pictures.chunks(pictures.len() / starts.count());
-    let mut pixels = pages.flat_map(|page| page[header.len()..].chunks_exact(3));
-    Ok(pixels.all(|rgb| rgb[0] == rgb[1] && rgb[1] == rgb[2]))
+    let mut pixels = pages.flat_map(|page| page[header.len()..].as_chunks().0);
+    Ok(pixels.all(|[red, green, blue]| red == green && green == blue))
 }
 
 #[test]

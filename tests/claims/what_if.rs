@@ -311,7 +311,7 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
                 .throttled
                 .lesson
                 .as_ref()
-                .map_or(0, |lesson| lesson.pauses.len());
+                .map_or(0, |shown| shown.pauses.len());
             store.show_still_pause(pauses - 1);
             let view = store.view();
             let logs = view.frame.nodes.iter().map(|node| {

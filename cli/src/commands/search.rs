@@ -66,7 +66,7 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     for hit in &mut results {
         hit.address = base.join(&hit.address);
     }
-    output::print(&if wants_json(matches) {
+    output::write(&if wants_json(matches) {
         format!(
             "{:#}\n",
             json!({ "query": query, "language": language, "results": results })
@@ -81,7 +81,7 @@ pub(crate) fn search(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         && !wants_json(matches)
         && stdout().is_terminal()
     {
-        output::print(&format!(
+        output::write(&format!(
             "\nTo see the first result, run: glassraft open '{}'\n",
             first.address
         ))?;

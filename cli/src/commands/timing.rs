@@ -53,7 +53,7 @@ pub(crate) fn timing(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let outcome =
         Outcome::of(&question).map_err(|reason| anyhow!(names.apply(&reason.to_string())))?;
     let base = BaseUrl::read(matches);
-    output::print(&if wants_json(matches) {
+    output::write(&if wants_json(matches) {
         format!("{:#}\n", document(&question, &outcome, &names, &base))
     } else {
         report(&question, &outcome, &names, &base)

@@ -50,7 +50,7 @@ impl Marks {
 struct Full {
     marks: Marks,
     /// The event's notes, oldest first.
-    notes: SmallVec<[Note; 1]>,
+    notes: SmallVec<Note, 1>,
 }
 
 #[derive(Clone, Debug, EnumPtr)]
@@ -67,7 +67,7 @@ pub(crate) struct Annotation(Compact<Word>);
 
 impl Annotation {
     #[inline]
-    pub(crate) fn new(marks: Marks, notes: SmallVec<[Note; 1]>) -> Self {
+    pub(crate) fn new(marks: Marks, notes: SmallVec<Note, 1>) -> Self {
         let word = match marks.pack() {
             Some(bits) if notes.is_empty() => Word::Packed(ShiftUsize::new(bits)),
             _ => Word::Shared(Rc::new(Full { marks, notes })),

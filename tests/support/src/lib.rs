@@ -20,6 +20,10 @@ pub mod recordings;
 pub mod transcripts;
 pub mod workloads;
 
+// The crate has no code. Depending on it lets the workspace reuse what `cargo test` has built.
+#[cfg(not(target_arch = "wasm32"))]
+use glassraft_features as _;
+
 use glassraft_base::etcd_api::{
     Error, MemberAddRequest, MemberPromoteRequest, MemberRemoveRequest, PutRequest, RangeRequest,
     Request, RequestResult, Response, StreamRequest, WatchCreateRequest, WatchRequest,

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// A value as bytes. The app decodes this format with much less code than JSON would need.
 #[must_use]
 pub fn encode(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).unwrap_or_default()
+    postcard::to_vec(value).unwrap_or_default()
 }
 
 /// The opposite of [`encode`].

@@ -5,7 +5,7 @@ use anyhow::{Context as _, Result};
 use std::path::PathBuf;
 
 /// The folder in the cache, named after the version that `tests/tools/eslint/` pins.
-const TOOL: &str = "npm-eslint-9.39.5";
+const TOOL: &str = "npm-eslint-10.17.0";
 
 /// The folder with eslint and the packages of its configuration. They are installed if they are missing.
 pub(crate) fn find_or_install() -> Result<PathBuf> {

@@ -17,7 +17,7 @@ pub(super) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<()
             &by_system([
                 "apt-get install nodejs npm   (as root)",
                 "brew install node",
-                "winget install OpenJS.NodeJS.LTS",
+                "winget install OpenJS.NodeJS",
             ]),
         );
     }

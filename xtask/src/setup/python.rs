@@ -9,9 +9,9 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The folder in the cache. Its number changes with the script.
-const TOOL: &str = "python-etcd-clients-3";
+const TOOL: &str = "python-etcd-clients-4";
 
-const MATURIN: &str = "maturin==1.16.0";
+const MATURIN: &str = "maturin==1.17.3";
 
 /// Finds Python with pip, or installs them where that is possible.
 pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<()> {
@@ -21,7 +21,7 @@ pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<()
             &by_system([
                 "apt-get install python3 python3-pip   (as root)",
                 "brew install python",
-                "winget install Python.Python.3.13",
+                "winget install Python.Python.3.15",
             ]),
         );
     }

@@ -92,7 +92,7 @@ pub(crate) fn diagnose(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             shown = text;
         }
     }
-    output::print(&if is_json {
+    output::write(&if is_json {
         json::json(&cases)
     } else {
         report::report(

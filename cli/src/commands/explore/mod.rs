@@ -46,7 +46,7 @@ pub(crate) fn explore(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             return Ok(Status::Undecided.into());
         }
     };
-    output::print(&if wants_json(matches) {
+    output::write(&if wants_json(matches) {
         json::json(&options, &outcome, &answer)
     } else {
         report::report(&options, &outcome, &answer)

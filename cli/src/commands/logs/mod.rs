@@ -62,7 +62,7 @@ pub(crate) fn logs(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         let answered = Answered::with_effort(table.clone(), effort);
         (report::report(&reading, &answered), answered.answers)
     };
-    output::print(&text)?;
+    output::write(&text)?;
     let status = match answers.possible() {
         Possibility::Yes(_) => Status::Success,
         Possibility::No(_) => Status::Failed.when(is_strict(matches)),

@@ -86,7 +86,7 @@ pub(crate) fn soak(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         } => play_seeds(&seeds, jobs, options, changes, matches)?,
     };
     if wants_json(matches) {
-        output::print(&format!("{:#}\n", json!(summary)))?;
+        output::write(&format!("{:#}\n", json!(summary)))?;
     } else {
         print(&summary)?;
     }

@@ -39,4 +39,4 @@ impl Version {
 }
 
 /// The changes of one transaction, in order. Most transactions have one.
-pub type Changes = SmallVec<[Arc<Version>; 1]>;
+pub type Changes = SmallVec<Arc<Version>, 1>;

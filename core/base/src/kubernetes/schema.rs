@@ -39,11 +39,15 @@ static TYPES: LazyLock<(Kinds, BTreeMap<&'static str, Vec<Field>>)> = LazyLock::
             kinds.insert((api_version, kind), name);
         } else if let Some((name, rest)) = line.split_once(':') {
             let words: Vec<&str> = rest.split_whitespace().collect();
-            let fields = words.chunks_exact(3).map(|words| Field {
-                number: words[0].parse().unwrap_or(0),
-                name: words[1],
-                shape: words[2],
-            });
+            let fields = words
+                .as_chunks()
+                .0
+                .iter()
+                .map(|&[number, field, shape]| Field {
+                    number: number.parse().unwrap_or(0),
+                    name: field,
+                    shape,
+                });
             types.insert(name, fields.collect());
         }
     }

@@ -125,7 +125,6 @@ impl Outcomes {
     }
 
     /// All outcomes, the oldest first.
-    #[must_use]
     pub fn all(&self) -> impl DoubleEndedIterator<Item = &Rc<Outcome>> {
         self.told.iter().map(|(outcome, _)| outcome)
     }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// Appends a value to bytes.
 pub(super) fn put(bytes: &mut Vec<u8>, value: &impl Serialize) {
-    let value = postcard::to_allocvec(value).expect("all lengths are known");
+    let value = postcard::to_vec(value).expect("all lengths are known");
     bytes.extend(value);
 }
 

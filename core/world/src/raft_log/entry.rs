@@ -20,7 +20,7 @@ const NORMAL: i32 = EntryType::EntryNormal as i32;
 const COMMAND: i32 = -1;
 
 /// Consecutive entries of a log. Usually there is only one.
-pub type Entries = SmallVec<[LogEntry; 1]>;
+pub type Entries = SmallVec<LogEntry, 1>;
 
 #[derive(Debug)]
 struct Inner {

@@ -39,7 +39,7 @@ pub use subject::Subject;
 use state::{LogChange, LogState};
 
 /// Messages as the raft crate returned them, in order.
-type MessageBatches = SmallVec<[Vec<Message>; 1]>;
+type MessageBatches = SmallVec<Vec<Message>, 1>;
 
 /// A disk write that is not durable yet.
 #[derive(Clone, Debug)]

@@ -113,8 +113,10 @@ impl Config {
             .split(' ')
             .filter_map(|word| word.parse().ok())
             .collect();
-        let pairs = numbers.chunks_exact(2);
-        pairs.map(|pair| (pair[0], pair[1])).collect()
+        let pairs = numbers.as_chunks().0.iter();
+        pairs
+            .map(|&[seconds, changes]| (seconds, changes))
+            .collect()
     }
 
     /// Changes a setting to a value that has been checked.

@@ -49,7 +49,7 @@ fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
             lease.keys.push(version.kv.key.to_vec());
         }
     }
-    for (_, stream) in frame.streams.iter() {
+    for stream in frame.streams.values() {
         for client_lease in stream.leases.alive(frame.at) {
             let lease = leases.entry(client_lease.lease).or_default();
             lease.kept_alive_at.push(stream.node.to_string());

@@ -10,8 +10,7 @@ const ONLY_DEFAULT: &str = "the simulation has only the default";
 /// Applies all pairs of a name and a value, or none. Like Redis, it checks every name before any value.
 pub(super) fn set(config: &mut Config, words: &[String]) -> Result<(), Reply> {
     let mut named = Vec::new();
-    for pair in words.chunks_exact(2) {
-        let typed = &pair[0];
+    for [typed, value] in words.as_chunks().0 {
         let lowercase = typed.to_lowercase();
         let alias = ALIASES.iter().find(|(older, _)| *older == lowercase);
         let setting = find(alias.map_or(typed, |(_, name)| name))?;
@@ -21,7 +20,7 @@ pub(super) fn set(config: &mut Config, words: &[String]) -> Result<(), Reply> {
         if named.iter().any(|(earlier, _, _)| *earlier == lowercase) {
             return Err(failure(typed, "duplicate parameter"));
         }
-        named.push((lowercase, setting, &pair[1]));
+        named.push((lowercase, setting, value));
     }
     let mut changed = config.clone();
     for (spelling, (name, default), text) in named {
@@ -37,9 +36,8 @@ pub(super) fn set(config: &mut Config, words: &[String]) -> Result<(), Reply> {
 
 /// The command of older runs, which know one spelling of each value and keep the pairs before an invalid one.
 pub(super) fn set_literally(config: &mut Config, words: &[String]) -> Result<(), Reply> {
-    for pair in words.chunks_exact(2) {
-        let typed = &pair[0];
-        let value = pair[1].as_str();
+    for [typed, value] in words.as_chunks().0 {
+        let value = value.as_str();
         let (name, default) = find(typed)?;
         if !CHANGEABLE.contains(&name) {
             return Err(failure(typed, ONLY_DEFAULT));

@@ -25,10 +25,10 @@ use tokio_rustls::{TlsAcceptor, rustls};
 
 use crate::arguments::{boolean, parsed, path_option, switch, value};
 use crate::input::Input;
+use crate::programs::word;
 
 /// The largest file with certificates or a key.
 const MAX_PEM_BYTES: u64 = 8 << 20;
-use crate::programs::word;
 
 /// What a node offers by ALPN: gRPC, and JSON for clients that know only HTTP/1.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
@@ -209,6 +209,8 @@ fn make_files(folder: &Path, listen: IpAddr) -> anyhow::Result<()> {
         let mut parameters = named(name, &hosts)?;
         parameters.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         parameters.extended_key_usages = vec![purpose];
+        // RFC 5280 demands this extension, and Python refuses a certificate without it.
+        parameters.use_authority_key_identifier_extension = true;
         let key = KeyPair::generate()?;
         let certificate = parameters.signed_by(&key, &authority)?;
         fs::write(folder.join(format!("{name}.crt")), certificate.pem())?;

@@ -1,7 +1,7 @@
 //! Pages that the program `glassraft` serves.
 
 use std::io::{BufRead as _, BufReader};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
@@ -23,11 +23,12 @@ fn start_with(options: &[&str]) -> Result<LiveProcess> {
     LiveProcess::start(&program, options).with_context(|| program.display().to_string())
 }
 
-/// `cargo xtask test browser' builds the program into the folder above that of this test.
+/// The program as `cargo xtask test browser' has built it.
 pub(crate) fn program() -> Result<PathBuf> {
-    let test = std::env::current_exe()?;
-    let folder = test.parent().and_then(|folder| folder.parent());
-    Ok(folder.context("the folder of the test")?.join("glassraft"))
+    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent();
+    Ok(target
+        .context("cargo's target folder")?
+        .join("debug/glassraft"))
 }
 
 /// Starts the program for a while, and passes on the address of its page.

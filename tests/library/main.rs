@@ -43,15 +43,13 @@ impl Package {
         if is_full() {
             return printed(self.cargo("run").arg("--").args(arguments)).output;
         }
-        let core = compiled_core();
         let file = self.0.path().join("program");
         let mut rustc = Command::new("rustc");
         rustc
             .current_dir(root())
             .arg("--edition=2024")
             .arg(self.0.path().join("src/main.rs"));
-        rustc.arg(format!("--extern=glassraft_core={}", core.display()));
-        rustc.arg("-L").arg(core.parent().unwrap());
+        rustc.args(options_for_compiled_core());
         printed(rustc.arg("-o").arg(&file));
         printed(Command::new(file).args(arguments)).output
     }
@@ -81,8 +79,8 @@ fn printed(command: &mut Command) -> Printed {
     Printed { output, warnings }
 }
 
-/// The file of `glassraft-core` as `cargo test` compiles it.
-fn compiled_core() -> PathBuf {
+/// The options with which rustc finds `glassraft-core` and its dependencies as `cargo test` compiles them.
+fn options_for_compiled_core() -> Vec<String> {
     let mut build = Command::new(env!("CARGO"));
     build.args([
         "test",
@@ -92,11 +90,18 @@ fn compiled_core() -> PathBuf {
         "--message-format=json",
     ]);
     let Printed { output, .. } = printed(build.current_dir(root()));
-    let mut messages = output
-        .lines()
-        .map(|line| serde_json::from_str::<Value>(line).unwrap());
-    let core = messages.rfind(|message| message["target"]["name"] == "glassraft_core");
-    core.unwrap()["filenames"][0].as_str().unwrap().into()
+    let mut options = Vec::new();
+    for line in output.lines() {
+        let message: Value = serde_json::from_str(line).unwrap();
+        let files = message["filenames"].as_array().into_iter().flatten();
+        for file in files.map(|name| Path::new(name.as_str().unwrap())) {
+            options.push(format!("-Ldependency={}", file.parent().unwrap().display()));
+            if message["target"]["name"] == "glassraft_core" {
+                options.push(format!("--extern=glassraft_core={}", file.display()));
+            }
+        }
+    }
+    options
 }
 
 fn root() -> PathBuf {

@@ -1,7 +1,7 @@
 //! Moving through a lesson.
 //!
 //! The lesson was played as a whole, and the player moves along its recorded run: it plays to the
-//! next [`Pause`], and waits there. An action of the user starts a branch, as it does anywhere in
+//! next pause, and waits there. An action of the user starts a branch, as it does anywhere in
 //! the past, and the lesson's own branch stays as it is.
 //!
 //! A step can start a new run. The lesson then has several runs, and the player shows the one with the current pause.

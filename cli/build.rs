@@ -28,8 +28,8 @@ fn embed() -> Result<()> {
     let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
     let root = package.parent().context("this package is in no clone")?;
     let output = PathBuf::from(env::var("OUT_DIR")?);
-    // `OUT_DIR` ends in `PROFILE/build/PACKAGE/out`. Cargo has locked only the folder of that profile.
-    let target = output.ancestors().nth(4).context("OUT_DIR is too short")?;
+    // `OUT_DIR` ends in `PROFILE/build/PACKAGE/HASH/out`. Cargo has locked only the folder of that profile.
+    let target = output.ancestors().nth(5).context("OUT_DIR is too short")?;
     let app = App {
         root: root.to_owned(),
         target: target.to_owned(),

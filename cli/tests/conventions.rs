@@ -282,3 +282,11 @@ fn a_page_of_the_manual_has_several_names() {
     assert_eq!(section.matches("## ").count(), 1);
     assert!(!section.contains("<a id") && !section.contains("<!--"));
 }
+
+/// The build script finds the target folder by cargo's layout. If it took another, an installation would compile the app again.
+#[test]
+fn the_program_looks_for_the_app_where_cargo_run_builds_it() {
+    let files = include_str!(concat!(env!("OUT_DIR"), "/page.rs"));
+    let app = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("app");
+    assert_eq!(files, format!("Files::Folder({app:?})"));
+}

@@ -21,7 +21,7 @@ const OPENED_BY_THE_APP: [(&str, &str); 3] = [
 ];
 
 /// The words with which an address of the app begins, if it needs a value and if it does not.
-const WITH_VALUE: &str = "action assignment change experiment lang lecture lesson logs nodes practice lesson search \
+const WITH_VALUE: &str = "action assignment change experiment lang lecture lesson logs nodes practice search \
     seed system task timing what-if";
 const WITHOUT_VALUE: &str = "changes exam explore learn practice teach trace";
 

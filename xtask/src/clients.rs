@@ -13,7 +13,7 @@ use crate::programs;
 use crate::run::{cargo, check_long, command, copy_folder, output};
 use crate::setup::{Tools, python};
 use crate::ui::{Stopwatch, say};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::ffi::{OsStr, OsString};
 use std::fs;
@@ -171,6 +171,13 @@ fn fresh_copy(from: &Path, name: &str) -> Result<PathBuf> {
     Ok(copy)
 }
 
+/// Replaces an address in a file of a suite's copy.
+fn change_address(file: &Path, old: &str, new: &str) -> Result<()> {
+    let text = fs::read_to_string(file)?;
+    ensure!(text.contains(old), "expected {old} in {}", file.display());
+    Ok(fs::write(file, text.replace(old, new))?)
+}
+
 fn pytest(clients: &Path) -> Command {
     let packages = clients.join("packages");
     let mut pytest = command("python3");
@@ -223,13 +230,11 @@ fn etcd3gw(clients: &Path) -> Result<()> {
 fn etcd_client() -> Result<()> {
     let folder = fresh_copy(&source_of("etcd-client")?, "etcd-client")?;
     let cluster = Cluster::start()?;
-    let helper = folder.join("tests/testing.rs");
-    let text = fs::read_to_string(&helper)?;
-    let changed = text.replace("localhost:2379", &cluster.address);
-    if changed == text {
-        bail!("expected the tests of etcd-client to use localhost:2379, but they do not");
-    }
-    fs::write(&helper, changed)?;
+    change_address(
+        &folder.join("tests/testing.rs"),
+        "localhost:2379",
+        &cluster.address,
+    )?;
     // It is no member of this workspace.
     let manifest = folder.join("Cargo.toml");
     let package = fs::read_to_string(&manifest)?;

@@ -1,7 +1,7 @@
 //! The tests of `etcd3` for Python. Some of them use etcd's default address, so they run in a copy with another one.
 
-use super::{Cluster, fresh_copy, pytest, run, with_path};
-use anyhow::{Result, bail};
+use super::{Cluster, change_address, fresh_copy, pytest, run, with_path};
+use anyhow::Result;
 use std::fs;
 use std::path::Path;
 
@@ -16,24 +16,20 @@ const SKIPPED: [&str; 4] = [
     "TestClient::test_user_pwd_auth",
 ];
 
-/// A tenth of the random examples. Each starts `etcdctl` several times.
+/// A tenth of the random examples, because each starts `etcdctl` several times. The examples of a test share its client, of which
+/// Hypothesis did not yet complain when the suite was written.
 const FEWER_EXAMPLES: &str = "\
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 
-settings.register_profile('fewer', max_examples=10, deadline=None)
+settings.register_profile('fewer', max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 settings.load_profile('fewer')
 ";
 
 pub(super) fn test(python: &Path) -> Result<()> {
     let copy = fresh_copy(&python.join("source/etcd3-0.12.0"), "etcd3")?;
     let cluster = Cluster::start()?;
-    let client = copy.join("etcd3/client.py");
-    let text = fs::read_to_string(&client)?;
-    let changed = text.replace("port=2379", &format!("port={}", cluster.port()));
-    if changed == text {
-        bail!("expected the default port of etcd3 to be 2379, but it is not");
-    }
-    fs::write(&client, changed)?;
+    let port = format!("port={}", cluster.port());
+    change_address(&copy.join("etcd3/client.py"), "port=2379", &port)?;
     fs::write(copy.join("conftest.py"), FEWER_EXAMPLES)?;
     let mut suite = pytest(python);
     suite

@@ -1,7 +1,7 @@
 //! The tests of `etcd3` for JavaScript. Version 1.0.2 is the last whose package has them. They run with the client of
 //! the version that `tests/clients/javascript/` pins.
 
-use super::{Cluster, fresh_copy, run};
+use super::{Cluster, change_address, fresh_copy, run};
 use crate::run::{command, copy_folder};
 use crate::setup::clients;
 use crate::ui::say;
@@ -22,6 +22,9 @@ pub(super) fn test() -> Result<()> {
     copy_folder(&modules.join("cockatiel"), &policies)?;
     let mut cluster = Cluster::start_with(&["--tls"])?;
     copy_certificates(&mut cluster, &client.join("src/test/certs"))?;
+    // gRPC sends the host as the name of the TLS server, for which Node.js refuses an IP address. That applies to the tests' proxy, too.
+    let address = format!("localhost:{}", cluster.port());
+    change_address(&tests.join("util.js"), "`${this.host}:", "`localhost:")?;
     let mut suite = command("node");
     suite
         .arg(modules.join("mocha/bin/mocha.js"))
@@ -31,7 +34,7 @@ pub(super) fn test() -> Result<()> {
         .current_dir(client)
         .env("NODE_PATH", modules)
         .env("ETCD_VERSION", "3.7.4")
-        .env("ETCD_ADDR", &cluster.address);
+        .env("ETCD_ADDR", address);
     run("the tests of etcd3 for JavaScript", &mut suite)
 }
 

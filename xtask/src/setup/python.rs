@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The folder in the cache. Its number changes with the script.
-const TOOL: &str = "python-etcd-clients-4";
+const TOOL: &str = "python-etcd-clients-5";
 
 const MATURIN: &str = "maturin==1.17.3";
 

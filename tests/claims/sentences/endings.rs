@@ -2,6 +2,7 @@
 
 use glassraft_base::etcd_api::Error;
 use glassraft_base::{NodeId, Role};
+use glassraft_raft::configuration_of;
 use glassraft_run::{Asked, Frame, NodeFrame, NodeState, Told};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
@@ -107,21 +108,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["outcomes/survived-one(entry)"],
         holds: |moment, args| {
             is_complete(moment)
+                && committed_writes(moment) == 1
                 && entries(moment, args.text(0)).any(|entry| is_committed(moment, entry))
         },
     },
     Claim {
-        says: &["outcomes/survived-two()", "outcomes/survived-all()"],
-        holds: |moment, _| is_complete(moment),
+        says: &["outcomes/survived-two()"],
+        holds: |moment, _| is_complete(moment) && committed_writes(moment) == 2,
     },
     Claim {
         says: &["outcomes/survived-many(count)"],
-        holds: |moment, args| {
-            let writes = committed(moment)
-                .into_iter()
-                .filter(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)));
-            is_complete(moment) && writes.count() as u64 >= args.number(0)
-        },
+        holds: |moment, args| is_complete(moment) && committed_writes(moment) == args.number(0),
+    },
+    Claim {
+        says: &["outcomes/survived-all()"],
+        holds: |moment, _| is_complete(moment),
     },
     Claim {
         says: &["outcomes/survived-deletion(entry)"],
@@ -667,6 +668,16 @@ fn committed(moment: &Moment<'_>) -> Vec<LogEntry> {
         }
     }
     all
+}
+
+/// How many writes of clients have been committed. The commands of a table have no key, but stand for writes.
+fn committed_writes(moment: &Moment<'_>) -> u64 {
+    let is_write = |entry: &&LogEntry| match Subject::of_entry(entry) {
+        _ if entry.read_key().is_some() || configuration_of(entry).is_some() => false,
+        Subject::Command(_) if moment.run.setup().system == SystemKind::Raft => true,
+        subject => subject.written_key().is_some(),
+    };
+    committed(moment).iter().filter(is_write).count() as u64
 }
 
 pub(super) fn is_committed(moment: &Moment<'_>, entry: &LogEntry) -> bool {

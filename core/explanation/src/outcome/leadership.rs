@@ -81,18 +81,12 @@ impl Leadership {
 
     /// The finding that the new leader has the committed writes; `None` if no write was committed before it took over.
     pub(super) fn survivors(&self, leader: &NodeFrame) -> Option<Finding> {
-        if leader.first_index > 1 || self.inherited > MAX_LISTED {
+        if leader.first_index > 1 || self.commit > MAX_LISTED {
             return Some(Finding::Survived(Vec::new()));
         }
-        let entries = (1..=self.inherited).filter_map(|index| leader.entry(index));
-        let commands = entries
-            .filter(|entry| entry.read_key().is_none() && !is_configuration(entry))
-            .map(Subject::of_entry);
-        let mut writes = Vec::from_iter(commands.filter(|subject| {
-            subject.written_key().is_some()
-                || self.system == SystemKind::Raft && matches!(subject, Subject::Command(_))
-        }));
-        writes.first()?;
+        self.writes(leader, self.inherited).next()?;
+        // The outcome counts all committed writes, so this includes those that were committed during the change of leader.
+        let mut writes = Vec::from_iter(self.writes(leader, self.commit));
         let lasting_deletion = writes.iter().rfind(|subject| {
             subject.is_deletion()
                 && subject
@@ -109,5 +103,17 @@ impl Leadership {
             writes.clear();
         }
         Some(Finding::Survived(writes))
+    }
+
+    /// The writes in a node's log up to an index.
+    fn writes(&self, node: &NodeFrame, last: u64) -> impl Iterator<Item = Subject> {
+        (1..=last)
+            .filter_map(|index| node.entry(index))
+            .filter(|entry| entry.read_key().is_none() && !is_configuration(entry))
+            .map(Subject::of_entry)
+            .filter(|subject| {
+                subject.written_key().is_some()
+                    || self.system == SystemKind::Raft && matches!(subject, Subject::Command(_))
+            })
     }
 }

@@ -90,7 +90,7 @@ fn whatever_is_saved_or_shared_opens_as_what_was_on_the_screen() -> Result<()> {
             visit(page, random, &KEYS[..6])?;
             leave_presenter_mode(page)?;
             come_to_rest(page)?;
-            let shown = page.session().eval(SHOWN)?;
+            let shown = shown_to_a_recipient(page)?;
             let link = shared_link(page)?;
             let file = tempfile::NamedTempFile::new()?;
             std::fs::write(&file, exported_session(page, &format!("visit {number}"))?)?;
@@ -162,6 +162,20 @@ fn come_to_rest(page: &Page) -> Result<()> {
         &[],
     )?;
     page.two_frames()
+}
+
+/// What the link or the file of this screen has to show. An example has the way back to its table or rule only in this tab, so elsewhere
+/// it opens as the user's own run, which has no title.
+fn shown_to_a_recipient(page: &Page) -> Result<Value> {
+    let is_example = page.count("leave-example")? > 0;
+    page.session().run(
+        &format!(
+            "const shown = JSON.parse({SHOWN});
+            if (arguments[0]) delete shown.title;
+            return JSON.stringify(shown)"
+        ),
+        &[json!(is_example)],
+    )
 }
 
 /// The fragment of the link that *Share* copies.

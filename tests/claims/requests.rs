@@ -40,7 +40,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "kill n5; play; etcdctl del /shelf/4 &; play; restart n5", "four of five | deletion | brought n5 up to date"),
     (5, "kill n1; n3$ put b", "b is lost, because no log has it"),
     (5, "put a; to own disk; message from n1 drop; kill n1", "a is lost, because a conflicting"),
-    (5, "put a; to own disk; kill n1", "n1 sent the message before | had it when it was elected | All three committed writes survived"),
+    (5, "put a; to own disk; kill n1", "n1 sent the message before | had it when it was elected | Every committed write survived"),
     (5, "partition n5 | rest; n5$ get; n2$ get", "reads emma | The read at n5 failed"),
     (5, "kill n1; skip; put b", "sent to n1, which is down"),
     (5, "a=1; b=2; c=3; d=4; partition n5 | rest; skip; e=5; f=6; g=7; a=8; n5$ etcdctl get a --consistency=s &", "is stale"),

@@ -46,7 +46,8 @@ pub enum Finding {
     Elections(u64),
     /// This former leader is paused or cut off, and does not know that it has been replaced.
     Unaware(NodeId),
-    /// The new leader has all writes that have been committed. They are listed unless there are too many, or they cannot be told apart.
+    /// The new leader has all writes that were committed before. They are listed unless there are too many, they cannot be told apart,
+    /// or further writes have been committed since.
     Survived(Vec<Subject>),
     /// The new leader has all that was committed before, including this deletion, whose key has not been written since.
     DeletionSurvived(Subject),

@@ -1,5 +1,6 @@
 //! The current leader, and how long the cluster was without one.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId};
@@ -81,12 +82,11 @@ impl Leadership {
 
     /// The finding that the new leader has the committed writes; `None` if no write was committed before it took over.
     pub(super) fn survivors(&self, leader: &NodeFrame) -> Option<Finding> {
-        if leader.first_index > 1 || self.commit > MAX_LISTED {
+        if leader.first_index > 1 || self.inherited > MAX_LISTED {
             return Some(Finding::Survived(Vec::new()));
         }
-        self.writes(leader, self.inherited).next()?;
-        // The outcome counts all committed writes, so this includes those that were committed during the change of leader.
-        let mut writes = Vec::from_iter(self.writes(leader, self.commit));
+        let mut writes = Vec::from_iter(self.writes(leader, 1..=self.inherited));
+        writes.first()?;
         let lasting_deletion = writes.iter().rfind(|subject| {
             subject.is_deletion()
                 && subject
@@ -99,15 +99,22 @@ impl Leadership {
         // A client may have sent the same write twice.
         let has_repetition =
             (1..writes.len()).any(|place| writes[..place].contains(&writes[place]));
-        if has_repetition || writes.iter().any(Subject::is_deletion) {
+        // With a later write, no number is right: that write is committed too, but it may not have existed at the change of leader.
+        let later = self.inherited + 1..=self.commit;
+        let has_later = self.writes(leader, later).next().is_some();
+        if has_repetition || has_later || writes.iter().any(Subject::is_deletion) {
             writes.clear();
         }
         Some(Finding::Survived(writes))
     }
 
-    /// The writes in a node's log up to an index.
-    fn writes(&self, node: &NodeFrame, last: u64) -> impl Iterator<Item = Subject> {
-        (1..=last)
+    /// The writes among these entries of a node's log.
+    fn writes(
+        &self,
+        node: &NodeFrame,
+        indexes: RangeInclusive<u64>,
+    ) -> impl Iterator<Item = Subject> {
+        indexes
             .filter_map(|index| node.entry(index))
             .filter(|entry| entry.read_key().is_none() && !is_configuration(entry))
             .map(Subject::of_entry)

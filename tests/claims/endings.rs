@@ -18,6 +18,7 @@ use crate::session::{Store, View};
 use super::answers::{settled, step};
 use super::improvised::improvise;
 use super::played::{Findings, check_shown};
+use super::requests::act;
 use super::scripted::{Move, scripts};
 use super::{conclude, sampled_seeds};
 
@@ -305,4 +306,43 @@ fn a_doomed_entry_is_usually_deleted_within_eight_steps_of_the_healing() {
             "{system:?}: {counts:?}"
         );
     }
+}
+
+/// The paper's client keeps trying, so the new leader commits a write that the old one never had.
+#[test]
+fn a_write_after_the_crash_is_not_counted_among_the_survivors() {
+    let store = settled(SystemKind::Raft);
+    let leader = store.view().frame.leader().expect("there is one").node;
+    let follower = store
+        .view()
+        .frame
+        .nodes
+        .iter()
+        .map(|own| own.node)
+        .find(|node| *node != leader);
+    store.type_still(leader, "kill leader");
+    store.type_still(
+        follower.expect("there are five nodes"),
+        "kv put late solaris &",
+    );
+    store.skip_still();
+    let text = whole_caption(&store);
+    assert!(text.contains("solaris is committed"), "{text}");
+    assert!(text.contains("Every committed write survived."), "{text}");
+}
+
+#[test]
+fn the_panel_names_a_lost_write_before_it_speaks_of_its_client() {
+    let store = Store::stepping_through(SystemKind::Etcd, 5, 7);
+    store.skip_still();
+    act(&store, "kill n1");
+    act(&store, "n2$ put a");
+    store.skip_still();
+    let panel = store
+        .view()
+        .outcome_beyond_caption()
+        .expect("the caption has no room for the remark")
+        .text();
+    assert!(panel.starts_with("a is lost"), "{panel}");
+    assert!(panel.contains("Its client never got OK"), "{panel}");
 }

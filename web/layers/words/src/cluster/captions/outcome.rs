@@ -61,7 +61,7 @@ pub fn caption(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: 
 
 /// All that an outcome says.
 pub fn in_full(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
-    let all = sentences(voice, system, outcome, names_keys).into_iter();
+    let all = parts(voice, system, outcome, names_keys).into_iter();
     all.reduce(Phrase::then).unwrap_or_default()
 }
 
@@ -74,20 +74,21 @@ pub fn beyond(
     names_keys: bool,
 ) -> Option<Phrase> {
     let said = caption.text();
-    sentences(voice, system, outcome, names_keys)
+    parts(voice, system, outcome, names_keys)
         .into_iter()
-        .filter(|sentence| !said.contains(&sentence.text()))
+        .filter(|part| !said.contains(&part.text()))
         .reduce(Phrase::then)
 }
 
-/// The sentences of an outcome. The facts about the cluster stay together, and so do those about requests.
-fn sentences(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Vec<Phrase> {
+/// The parts of an outcome. The facts about the cluster stay together, and so do those about requests. A remark refers to its fact by a
+/// pronoun, so the two are one part.
+fn parts(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Vec<Phrase> {
     let mut ranked = by_importance(outcome);
     let begins_with_request = ranked.first().is_some_and(|first| first.is_about_request());
     ranked.sort_by_key(|found| found.is_about_request() != begins_with_request);
-    let facts = ranked.into_iter().flat_map(|found| {
+    let facts = ranked.into_iter().map(|found| {
         let fact = finding(voice, system, found, names_keys);
-        [fact].into_iter().chain(remark(voice, found))
+        remark(voice, found).into_iter().fold(fact, Phrase::then)
     });
     let details = outcome
         .findings

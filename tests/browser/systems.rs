@@ -4,6 +4,7 @@ use anyhow::{Result, ensure};
 
 use crate::keyboard::press;
 use crate::page::{Page, with_page};
+use crate::viewports::PHONE;
 
 /// Waits until all systems have played the lesson that is shown side by side.
 pub(crate) fn wait_for_lanes(page: &Page) -> Result<()> {
@@ -125,5 +126,20 @@ fn the_first_results_are_in_sight_and_play_their_runs() -> Result<()> {
         )?;
         page.wait_for_text("notice", "can lose an acknowledged change")?;
         page.wait_for_text("sentence", "dune").map(drop)
+    })
+}
+
+/// A phone has no row of headings, so each cell has to say what its duration measures.
+#[test]
+fn a_phone_says_what_a_duration_measures() -> Result<()> {
+    with_page("systems-phone", "#lesson=a-paused-lock-holder", |page| {
+        page.session().set_size(PHONE)?;
+        wait_for_lanes(page)?;
+        let heading = "getComputedStyle(document.querySelector('[data-testid=\"lane-etcd\"] .gap'), '::before').content";
+        page.wait_for(
+            "the note of the column",
+            &format!("{heading}.includes('B gets the lock after')"),
+        )?;
+        Ok(())
     })
 }

@@ -46,6 +46,9 @@ pub(super) fn cell(
             };
         }
         ColumnKind::Gap(longest) => {
+            // The notes say what the duration measures.
+            let lines = [&column.heading].into_iter().chain(&column.notes);
+            let heading = Vec::from_iter(lines.map(ToString::to_string)).join("\n");
             return html! { <td class="gap" data-heading={heading}>{ gap(step.duration, longest) }</td> };
         }
         ColumnKind::Nodes => picture(system, step),

@@ -41,7 +41,8 @@ const KEYS: [&str; 8] = [
     "Escape",
 ];
 
-/// What tells one screen from another. A lesson that the user has left is at no pause.
+/// What tells one screen from another. A lesson that the user has left is at no pause. The button that applies a changed rule is left
+/// out, because its label describes the run that waits behind the screen, which is no part of a link.
 const SHOWN: &str = "(() => {
     const named = name => document.querySelector(`[data-testid=${name}]`);
     return JSON.stringify({
@@ -50,7 +51,7 @@ const SHOWN: &str = "(() => {
         nodes: [...document.querySelectorAll('[data-testid^=node-][data-role]')].map(node => ({ ...node.dataset })),
         lesson: named('lesson') && [named('lesson').dataset.pause, named('lesson').dataset.left],
         slide: document.querySelector('main[data-part]')?.dataset.part,
-        page: named('event') ? null : document.querySelector('main')?.innerText,
+        page: named('event') ? null : document.querySelector('main')?.innerText.replace(named('switch-change')?.innerText ?? '', ''),
     });
 })()";
 

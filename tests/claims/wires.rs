@@ -64,7 +64,9 @@ fn between_two_events_every_message_is_on_its_wire_and_covers_nothing() {
         SystemKind::ZooKeeper,
         SystemKind::Consul,
     ] {
-        for seed in sampled_seeds(3, 0..40) {
+        // In this run, a paused client still waits after newer ones at its node have been answered.
+        let rare = (system == SystemKind::Redis).then_some(12);
+        for seed in sampled_seeds(3, 0..40).into_iter().chain(rare) {
             let recording = soak(seed, SoakOptions::of_system(system, 2_000)).recording;
             let run = Run::replay(&recording).unwrap();
             let events = (0..run.frame().events).filter_map(|id| run.trace().get(EventId(id)));

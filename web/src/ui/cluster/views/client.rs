@@ -5,7 +5,7 @@ use glassraft_component::component;
 use glassraft_explanation::narration::Subject;
 use glassraft_explanation::outcome::{Finding, RedisFate};
 use glassraft_explanation::stop::ReadResult;
-use glassraft_run::{Asked, StreamUse, Told};
+use glassraft_run::{Asked, ProgramFrame, StreamUse, Told};
 use glassraft_world::{Outcome, SystemKind};
 use web_sys::Element;
 use yew::prelude::*;
@@ -309,10 +309,23 @@ fn has_acted_since_answer(view: &View, node: NodeId) -> bool {
     is_free && !view.frame.has_fresh_answer(node)
 }
 
-/// The status of the newest client program at a node.
+/// The status of the newest client program at a node. If that has nothing to show, an older one may still wait for the user's request.
 fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
-    let mut programs = view.frame.programs.values().rev();
-    let program = programs.find(|program| program.node == node)?;
+    let programs = &view.frame.programs;
+    let newest = programs
+        .values()
+        .rev()
+        .find(|program| program.node == node)?;
+    status_of(view, newest).or_else(|| {
+        let mut exchanges = view.frame.exchanges().iter();
+        let open = exchanges.rfind(|own| own.node == node && own.told == Told::Waiting)?;
+        status_of(view, programs.get(&open.client)?)
+    })
+}
+
+/// The status of a client program; `None` if it has nothing to show.
+fn status_of(view: &View, program: &ProgramFrame) -> Option<ClientStatus> {
+    let node = program.node;
     let outcome = program.printed.as_ref().and_then(|output| output.outcome);
     Some(match outcome {
         _ if program.is_paused => ClientStatus::Paused,

@@ -191,6 +191,38 @@ fn the_crash_of_a_candidate_leaves_its_votes_in_the_picture() {
 }
 
 #[test]
+fn a_screen_reader_says_only_the_catalog_that_a_stopped_node_shows() {
+    let redis = "redis-cli set x 1; run 1s; redis-cli -p 6380 shutdown nosave";
+    for (system, lines, expected) in [
+        (
+            SystemKind::Etcd,
+            "etcdctl put x 1; run 1s; kill n2",
+            Some("Catalog: x 1"),
+        ),
+        (
+            SystemKind::Consul,
+            "consul kv put x 1; run 1s; kill n2",
+            Some("Catalog before the crash: x 1"),
+        ),
+        (
+            SystemKind::Raft,
+            "kv put x 1; run 1s; kill n2",
+            Some("Catalog: no x"),
+        ),
+        (SystemKind::Redis, redis, None),
+    ] {
+        let store = after(system, lines);
+        let drawn = Html::parse_fragment(&static_html::html(&store, SCREENS[1]));
+        let spoken = attribute(
+            inside(drawn.root_element(), ".card-head .node")[1],
+            "aria-label",
+        );
+        let catalog = spoken.split("; ").find(|part| part.starts_with("Catalog"));
+        assert_eq!(catalog, expected, "{system:?}: {spoken}");
+    }
+}
+
+#[test]
 fn a_vote_that_waits_for_its_disk_says_so() {
     for system in [SystemKind::Etcd, SystemKind::Raft] {
         let asked = "link all latency 50ms..50ms; disk n2 sync 300ms..300ms; kill leader; run 200ms; campaign n3; run 90ms";

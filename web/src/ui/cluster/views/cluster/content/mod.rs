@@ -62,6 +62,8 @@ pub(super) struct NodeContent {
     pub(super) applied: Option<f64>,
     /// The node's value for each shown key.
     pub(super) values: Vec<ShownValue>,
+    /// Whether there is a catalog to show, unlike at a node that has been removed or has kept nothing.
+    pub(super) has_catalog: bool,
     /// Whether the disk of a crashed node has its catalog.
     pub(super) keeps_catalog: bool,
     /// Whether the catalog reflects every entry of the log.
@@ -97,7 +99,7 @@ impl Content {
         let Some(node) = self.nodes.iter().find(|own| own.node == node) else {
             return String::new();
         };
-        if node.has_empty_disk || self.layout.is_enlarged() {
+        if !node.has_catalog || self.layout.is_enlarged() {
             return String::new();
         }
         // The keys of all contenders for a lock are labelled with the lock's name, so an absent one is left out if another is present.
@@ -114,7 +116,10 @@ impl Content {
         let values = rows.map(|(row, value)| {
             words::views::spoken_value(&row.name, &value.text, value.is_absent)
         });
-        let is_lost = node.state == NodeState::Down && !node.keeps_catalog;
+        // The picture can still show the values that a crash has lost, but a node of the paper's Raft forgets them at once.
+        let is_lost = node.state == NodeState::Down
+            && !node.keeps_catalog
+            && node.values.iter().any(|value| !value.is_absent);
         words::views::spoken_catalog(&values.collect::<Vec<_>>(), is_lost)
     }
 
@@ -208,6 +213,7 @@ impl Content {
                     .map(|row| log::cell(frame, frame_node, row, &lettering))
                     .collect(),
                 values: std::mem::take(&mut values[frame_node.node.index()]),
+                has_catalog: frame_node.has_catalog(),
                 keeps_catalog: frame_node.has_database,
                 has_applied_all: frame_node.applied_index() >= frame_node.last_index(),
                 has_all_committed: frame_node.role().is_some()

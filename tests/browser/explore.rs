@@ -81,3 +81,26 @@ fn the_timeline_leads_to_the_point_of_no_return() -> Result<()> {
         page.check_accessibility()
     })
 }
+
+/// In this run, each of three leaders commits a write in the middle of its term's bar.
+#[test]
+fn the_points_of_no_return_cover_no_name_on_the_timeline() -> Result<()> {
+    const RUN: &str = "#run=1.569GqQA4AMf_DgcBCwUIMQJrdgNwdXQHc2hlbGYvNARkdW5lB3NoZWxmLzUEZW1tYQdzaGVsZi82B3NvbGFyaXMAIQDe_40vAAB3LH_4AADk7UzNAAAXAAYZAAQWAPYBACxtAAg3ANNgYWTQZGRgZmBgYGLRYGRk1GRiYGYCchg1WIEcZjAHAA&at=500.5770003";
+    const COVERED_NAMES: &str = "(() => {
+        const middles = [...document.querySelectorAll('[data-testid=no-return]')]
+            .map(mark => mark.getBoundingClientRect()).map(box => box.left + box.width / 2);
+        const isCovered = box => middles.some(x => box.left < x + 6 && x - 6 < box.right);
+        return [...document.querySelectorAll('.ribbon text')]
+            .filter(name => isCovered(name.getBoundingClientRect())).map(name => name.textContent).join();
+    })()";
+    with_page("no-return-names", RUN, |page| {
+        page.wait_for(
+            "three placed marks",
+            "document.querySelectorAll('[data-testid=no-return][style]').length === 3",
+        )?;
+        page.wait_for_text("ribbon", "n4")?;
+        let covered = page.session().eval(COVERED_NAMES)?;
+        ensure!(covered == "", "the marks cover {covered}");
+        Ok(())
+    })
+}

@@ -1,5 +1,7 @@
 //! The points of no return on the timeline. Pressing one goes to its step and explains it.
 
+use std::ops::Range;
+
 use glassraft_component::component;
 use glassraft_explanation::survival::NoReturn;
 use yew::prelude::*;
@@ -11,6 +13,14 @@ use crate::ui::shared::widgets::use_escape;
 
 /// The width of a mark, in CSS pixels.
 pub(super) const MARK_PX: f64 = 24.0;
+
+/// The width of the diamond that a mark shows, in CSS pixels.
+const DIAMOND_PX: f64 = 16.0;
+
+/// The part of the timeline that is hidden by a mark at this position.
+pub(super) fn covered_by(x: f64) -> Range<f64> {
+    x - DIAMOND_PX / 2.0..x + DIAMOND_PX / 2.0
+}
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NoReturnProps {

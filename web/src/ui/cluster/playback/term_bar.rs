@@ -1,5 +1,7 @@
 //! One bar for the whole cluster, as in Figure 5 of the paper: each term begins with an election, and may then have a leader.
 
+use std::ops::Range;
+
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_run::{NodeState, TimelineSpan};
 use glassraft_world::SystemKind;
@@ -22,13 +24,27 @@ enum Phase {
 
 /// How the terms are named.
 #[derive(Clone, Copy)]
-pub(super) struct Naming {
+pub(super) struct Naming<'a> {
     pub(super) voice: Voice,
     pub(super) system: SystemKind,
     pub(super) font: f64,
+    /// The parts of the bar that symbols cover, from left to right, in CSS pixels.
+    pub(super) covered: &'a [Range<f64>],
 }
 
-impl Naming {
+impl Naming<'_> {
+    /// The widest stretch within a part of the bar that no symbol covers.
+    fn room_in(self, part: Range<f64>) -> Range<f64> {
+        let starts = [part.start].into_iter();
+        let starts = starts.chain(self.covered.iter().map(|symbol| symbol.end));
+        let ends = self.covered.iter().map(|symbol| symbol.start);
+        starts
+            .zip(ends.chain([part.end]))
+            .map(|(start, end)| start.max(part.start)..end.min(part.end))
+            .max_by(|one, other| (one.end - one.start).total_cmp(&(other.end - other.start)))
+            .unwrap_or(part)
+    }
+
     /// The fullest name of a phase that has room. `has_leader` is whether its term has one at any time.
     fn name(self, (term, phase): (u64, Phase), has_leader: bool, width: f64) -> Option<String> {
         let long = words::views::term(self.voice, self.system, term);
@@ -64,7 +80,7 @@ pub(super) fn ribbon(
     past: &TimelineWindow,
     end: Micros,
     (y, height): (f64, f64),
-    naming: Option<Naming>,
+    naming: Option<Naming<'_>>,
     x: &dyn Fn(Micros) -> f64,
 ) -> Html {
     let spans = phases(system, past, end);
@@ -80,13 +96,15 @@ pub(super) fn ribbon(
         let label = naming.filter(|it| width > it.font).and_then(|it| {
             // The leader of the oldest term may have left the timeline.
             let has_leader = past.lanes.iter().filter_map(|lane| lane.first()).any(|oldest| term <= oldest.term) || was_led(past, term);
-            Some((it.name((term, phase), has_leader, width)?, it.font))
+            let room = it.room_in(from..from + width);
+            let name = it.name((term, phase), has_leader, room.end - room.start)?;
+            Some((name, room.start.midpoint(room.end), it.font))
         });
         html! {
             <g key={since} {class}>
                 <rect class="box" x={px(from)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} rx="4" />
-                if let Some((name, font)) = label {
-                    <text x={px((from + width / 2.0).round())} y={px(y)} dy="0.35em" font-size={px(font)}>{ name }</text>
+                if let Some((name, middle, font)) = label {
+                    <text x={px(middle.round())} y={px(y)} dy="0.35em" font-size={px(font)}>{ name }</text>
                 }
             </g>
         }
@@ -211,6 +229,7 @@ mod tests {
             voice: Voice::Technical,
             system: SystemKind::Etcd,
             font: 10.0,
+            covered: &[],
         };
         let name = |phase, has_leader, width| naming.name((3, phase), has_leader, width).unwrap();
         let led = Phase::Led(NodeId::new(2).unwrap());

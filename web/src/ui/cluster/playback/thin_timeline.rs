@@ -32,6 +32,7 @@ pub(crate) fn ThinTimeline() -> Html {
         voice,
         system,
         font: size.height * 0.72,
+        covered: &[],
     });
     let window = window(end, lesson.is_some());
     // The first and the last moment need room at the ends.

@@ -18,7 +18,7 @@ use crate::{texts, words};
 
 use super::labels::{Mark, fits_before, marks};
 use super::moments::{MomentScale, moments};
-use super::no_return::{MARK_PX, NoReturnMarks};
+use super::no_return::{MARK_PX, NoReturnMarks, covered_by};
 use super::term_bar::{Naming, ribbon};
 
 /// The free space at both ends, in CSS pixels.
@@ -100,12 +100,6 @@ pub(super) fn Timeline(props: &TimelineProps) -> Html {
     let (now, start, end) = use_times();
     let scale = Scale::new(size.width, end, lesson.is_some());
     let (voice, system) = use_view(|view| (view.voice, view.setup.system));
-    // The moments of a lesson would cover the names.
-    let naming = lesson.is_none().then_some(Naming {
-        voice,
-        system,
-        font: 13.0,
-    });
     let scrub = use_scrubbing(&place, scale, &props.on_scrub);
     let x = |at: Micros| scale.length(at.saturating_sub(start));
     let y = (size.height * 0.52).round();
@@ -127,6 +121,15 @@ pub(super) fn Timeline(props: &TimelineProps) -> Html {
             points.push((point, left));
         }
     }
+    let mut covered = Vec::from_iter(points.iter().map(|(_, left)| covered_by(left - SIDE_PX)));
+    covered.sort_by(|one, other| one.start.total_cmp(&other.start));
+    // The moments of a lesson would cover the names.
+    let naming = lesson.is_none().then_some(Naming {
+        voice,
+        system,
+        font: 13.0,
+        covered: &covered,
+    });
     let drawn = match &lesson {
         Some(lesson) => {
             let moment_scale = MomentScale {

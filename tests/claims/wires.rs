@@ -219,6 +219,9 @@ fn a_screen_reader_says_only_the_catalog_that_a_stopped_node_shows() {
         );
         let catalog = spoken.split("; ").find(|part| part.starts_with("Catalog"));
         assert_eq!(catalog, expected, "{system:?}: {spoken}");
+        if matches!(system, SystemKind::Raft | SystemKind::Consul) {
+            assert!(spoken.contains("; log kept on disk; "), "{spoken}");
+        }
     }
 }
 

@@ -5,11 +5,9 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_reasons::Answer;
-use glassraft_run::NodeState;
 use yew::prelude::*;
 
 use crate::session::use_view;
-use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::state_class;
 use crate::ui::cluster::views::catalog_controls::Asking;
@@ -178,26 +176,14 @@ fn disk_note(
     node: &NodeContent,
     width: f64,
 ) -> Option<(&'static str, f64)> {
-    let is_down = node.is_known && matches!(node.state, NodeState::Down | NodeState::Removed);
     let measures = &layout.measures;
     let is_short = width < 10.0 * measures.least;
-    // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
-    let keeps_all = node.keeps_catalog && node.has_applied_all;
-    let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
-        (true, ..) => texts::views::nothing_on_disk(),
-        (_, true, _) if node.keeps_last_save => texts::views::last_save(),
-        (_, true, true) if is_short => texts::views::kept_short(),
-        (_, true, false) if is_short => texts::views::log_kept_short(),
-        (_, true, true) => texts::views::kept(),
-        (_, true, false) => texts::views::log_kept(),
-        (_, false, _) => "",
-    };
+    let kept = node.kept_on_disk(is_short)?;
     let sizes = (measures.least, (measures.small * 0.9).max(measures.least));
     let kept_font = fitting_font(text_em(kept), width - 2.0, sizes);
     // The note leaves room for the node's status label.
     let has_line = measures.meter - measures.status >= sizes.1;
     let has_room =
         has_line && layout.has_catalogs && (node.keeps_catalog || !content.rows.is_empty());
-    let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
-    kept.zip(kept_font)
+    has_room.then_some(kept).zip(kept_font)
 }

@@ -26,7 +26,7 @@ pub(super) struct NodeProps {
     pub(super) layout: Rc<Layout>,
     /// Whether the node leaves out its role and its term.
     pub(super) names_only: bool,
-    /// What the node's catalog says, for screen readers.
+    /// What the node's disk has kept and what its catalog says, for screen readers.
     pub(super) catalog: String,
     pub(super) open_menu: Callback<MenuTarget>,
 }

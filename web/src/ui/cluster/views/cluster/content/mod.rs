@@ -15,6 +15,7 @@ use glassraft_lessons::visible_data::{
 use glassraft_run::{Frame, KeyIndex, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 
+use crate::texts;
 use crate::ui::cluster::views::appearance::is_outdated;
 use crate::ui::cluster::views::data::{ShownValue, instances};
 use crate::ui::cluster::views::display::DisplayKind;
@@ -77,6 +78,26 @@ pub(super) struct NodeContent {
     pub(super) keeps_last_save: bool,
 }
 
+impl NodeContent {
+    /// What the disk of a stopped node has kept, in full or for a narrow column.
+    pub(super) fn kept_on_disk(&self, is_short: bool) -> Option<&'static str> {
+        if !self.is_known || !matches!(self.state, NodeState::Down | NodeState::Removed) {
+            return None;
+        }
+        // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
+        let keeps_all = self.keeps_catalog && self.has_applied_all;
+        Some(match (self.has_empty_disk, self.has_log, keeps_all) {
+            (true, ..) => texts::views::nothing_on_disk(),
+            (_, true, _) if self.keeps_last_save => texts::views::last_save(),
+            (_, true, true) if is_short => texts::views::kept_short(),
+            (_, true, false) if is_short => texts::views::log_kept_short(),
+            (_, true, true) => texts::views::kept(),
+            (_, true, false) => texts::views::log_kept(),
+            (_, false, _) => return None,
+        })
+    }
+}
+
 /// What decides which entries and keys are in sight.
 #[derive(Clone, Copy)]
 pub(super) struct Interest<'a> {
@@ -94,11 +115,18 @@ impl Content {
             .is_some_and(|index| row.indexes == (index..=index))
     }
 
-    /// What the catalog of a node says, for screen readers. Enlarged catalogs are left to their table.
+    /// What a node's disk has kept and what its catalog says, for screen readers.
     pub(super) fn spoken(&self, node: NodeId) -> String {
         let Some(node) = self.nodes.iter().find(|own| own.node == node) else {
             return String::new();
         };
+        let kept = node.kept_on_disk(false).map(str::to_owned);
+        let catalog = Some(self.spoken_catalog(node)).filter(|said| !said.is_empty());
+        texts::series(kept.into_iter().chain(catalog)).text()
+    }
+
+    /// What the catalog of a node says. Enlarged catalogs are left to their table.
+    fn spoken_catalog(&self, node: &NodeContent) -> String {
         if !node.has_catalog || self.layout.is_enlarged() {
             return String::new();
         }
@@ -197,10 +225,7 @@ impl Content {
         let node = |frame_node: &Rc<NodeFrame>| {
             Rc::new(NodeContent {
                 node: frame_node.node,
-                state: match frame_node.state {
-                    NodeState::Up(_) if named.hides_roles => NodeState::Up(Role::Follower),
-                    state => state,
-                },
+                state: shown_state(frame_node, named),
                 is_known: true,
                 outdated: is_outdated(frame, frame_node),
                 applied: if layout.has_catalogs {
@@ -239,6 +264,14 @@ impl Content {
 /// Whether the catalogs have anything to show.
 pub(super) fn has_data(frame: &Frame) -> bool {
     !newest_keys(frame, 1).is_empty() || !instances(frame).is_empty()
+}
+
+/// The state of a node, in which every running node looks like a follower while the roles are hidden.
+fn shown_state(node: &NodeFrame, named: &Named) -> NodeState {
+    match node.state {
+        NodeState::Up(_) if named.hides_roles => NodeState::Up(Role::Follower),
+        state => state,
+    }
 }
 
 fn has_all_committed(frame: &Frame, node: &NodeFrame) -> bool {

@@ -3,6 +3,7 @@
 use anyhow::{Result, ensure};
 
 use crate::page::with_page;
+use crate::viewports::{resize, room};
 
 /// The answer outlasts its lesson, but not an edit of the question.
 #[test]
@@ -94,6 +95,8 @@ fn the_points_of_no_return_cover_no_name_on_the_timeline() -> Result<()> {
             .filter(name => isCovered(name.getBoundingClientRect())).map(name => name.textContent).join();
     })()";
     with_page("no-return-names", RUN, |page| {
+        // In a narrower window, no leader's name has room beside its mark.
+        resize(page, room("laptop", 1440, 900))?;
         page.wait_for(
             "three placed marks",
             "document.querySelectorAll('[data-testid=no-return][style]').length === 3",

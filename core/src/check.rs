@@ -4,4 +4,4 @@ pub use glassraft_run::check::{
     Access, Chronicle, ClientChecker, ClientHistory, ClientOperation, Completion, EventTime, Item,
     Linearizability, MissedEvents, OperationOutcome, OutsideFaults, RunObserver,
 };
-pub use glassraft_world::promises::{Promise, Verdict};
+pub use glassraft_world::promises::{Evidence, Promise, Verdict};

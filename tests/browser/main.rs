@@ -49,6 +49,7 @@ mod navigation;
 mod one_file;
 mod opening;
 mod outcomes;
+mod own_writes;
 mod page;
 mod page_translation;
 mod paper_raft;

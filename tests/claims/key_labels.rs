@@ -9,6 +9,7 @@ use glassraft_console::BlockingConsole;
 use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::Run;
+use glassraft_world::raft_log::{Command, Effect};
 use glassraft_world::{Setup, SystemKind};
 use scraper::{ElementRef, Html};
 
@@ -85,8 +86,13 @@ fn random_keys_have_different_labels_of_every_length_and_in_every_request() {
         |key| Subject::Delete(key.into()),
         |key| Subject::Range(key.into()),
         |key| Subject::Txn(key.into()),
-        |key| Subject::Command(format!("HSET {key} title dune")),
-        |key| Subject::Command(format!("RENAME old {key}")),
+        |key| {
+            Subject::Command(Command::new(
+                Effect::Other,
+                &["HSET", &key, "title", "dune"],
+            ))
+        },
+        |key| Subject::Command(Command::new(Effect::Other, &["RENAME", "old", &key])),
     ];
     for keys in families(100) {
         for chars in 1..50 {
@@ -144,7 +150,7 @@ fn every_system_labels_similar_keys_differently() {
                     for entry in &entries {
                         let subject = Subject::of_entry(entry);
                         let key = String::from_utf8_lossy(subject.written_key().unwrap());
-                        let label = keyed_value(entry, &known, chars, 12);
+                        let label = keyed_value(entry, &known, chars, 12).to_string();
                         if key.len() <= chars && subject.value().is_some() {
                             assert_eq!(label, format!("{key}←dune"), "{system:?}");
                         } else if key.len() > chars {

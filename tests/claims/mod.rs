@@ -20,6 +20,7 @@
 //! - `wires`: the band between two stops, and what stays in the picture after a crash;
 //! - `why`: that the picture shows an answer as the core gives it, and none that would give something away;
 //! - `improvised`: random actions at random stops, each of which has one subject;
+//! - `any_write`: that the key and the value of a write change none of its steps, phases and outcomes;
 //! - `answers`: the captions that answer each question of a class;
 //! - `endings`: the outcomes of questions and of random actions;
 //! - `outcome_captions`: which two facts the caption of an outcome keeps, and that captions remember a fault;
@@ -47,6 +48,7 @@
 
 mod alternatives;
 mod answers;
+mod any_write;
 mod cards;
 mod changes;
 mod claim;

@@ -34,7 +34,7 @@ fn report(store: &Store) -> String {
         let fate = standing::fate(system, row).unwrap_or_default().text();
         lines.push(format!(
             "{index}{request} | {fate} | {}",
-            standing::answer(&row.exchange.told)
+            standing::answer(&row.exchange)
         ));
     }
     lines.join("\n")
@@ -87,7 +87,7 @@ const REPORTS: &[(SystemKind, &str, &[&str])] = &[
         "#3 emma on shelf 4 via n1 | committed | OK",
         "#4 a on shelf 4 via n1 | undecided | waiting",
         "#5 a on shelf 4 via n1 | undecided | waiting",
-        " = a via n1 | etcdserver: key is not provided | error",
+        " = a via n1 | no effect: etcdserver: key is not provided | error",
     ]),
     (SystemKind::Etcd, "set all break forget-vote; put a; skip; run 1s", &[
         "n1 regards itself as the leader. All five catalogs are identical.",

@@ -10,7 +10,7 @@ use glassraft_lessons::lesson::{
     Lesson, LessonError, LessonPlayer, PlayedPart, PlayedStep, built_in_lessons, exercises,
 };
 use glassraft_maelstrom::figures::Figure;
-use glassraft_run::check::without_events;
+
 use glassraft_world::SystemKind;
 
 use crate::arguments::{self, option, repeatable, subcommand, switch, value, values, wants_json};
@@ -251,7 +251,7 @@ fn print_verdict(
         None
     };
     let counted = figures(&player.player);
-    let mut said = evidence.as_deref().map(without_events);
+    let mut said = evidence.as_ref().map(|it| it.without_events().to_owned());
     if failure.as_ref().is_none_or(|found| found.is_certain) {
         said = said.or(result
             .as_ref()
@@ -259,7 +259,7 @@ fn print_verdict(
             .map(|error| error.reason.replace('\n', "; ")));
         print_end(player.into_lesson(), result, with_text, output);
     }
-    for line in evidence.into_iter().chain(counted) {
+    for line in evidence.iter().map(ToString::to_string).chain(counted) {
         writeln!(output, "      {line}");
     }
     let found = failure?;

@@ -11,7 +11,7 @@ use glassraft_base::{Micros, shorten};
 use glassraft_lessons::lesson::LessonError;
 use glassraft_maelstrom::figures::{Figure, Rating};
 use glassraft_maelstrom::{ENDED, RECOVERY_US};
-use glassraft_run::check::without_events;
+
 use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
@@ -133,7 +133,7 @@ impl ProgramPlayer {
     pub(super) fn violation(&self) -> Option<Failure> {
         let observer = self.player.observer();
         let (promise, event) = observer.first_violation()?;
-        let evidence = without_events(&self.evidence()?);
+        let evidence = self.evidence()?.without_events().to_owned();
         let is_malformed = observer
             .programs()
             .is_some_and(|checks| checks.is_malformed(event));
@@ -206,7 +206,7 @@ impl ProgramPlayer {
             return Some(Failure::certain(format!(
                 "{}: {}",
                 Promise::Isolation.name(),
-                without_events(&evidence)
+                evidence.without_events()
             )));
         }
         let mut undecided = checks.undecided();

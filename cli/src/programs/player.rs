@@ -9,7 +9,7 @@ use anyhow::ensure;
 use glassraft_base::{Micros, NodeId};
 use glassraft_lessons::lesson::{Lesson, LessonError, LessonPlayer};
 use glassraft_run::NodeState;
-use glassraft_world::promises::Verdict;
+use glassraft_world::promises::{Evidence, Verdict};
 use glassraft_world::{Action, ActionError, EventId, LinkChange, Setup};
 use tempfile::TempDir;
 
@@ -211,11 +211,13 @@ impl ProgramPlayer {
     }
 
     /// The first broken promise with its evidence.
-    pub(crate) fn evidence(&self) -> Option<String> {
+    pub(crate) fn evidence(&self) -> Option<Evidence> {
         let observer = self.player.observer();
         let (promise, _) = observer.first_violation()?;
         match observer.verdict(promise) {
-            Verdict::Violated { evidence, .. } => Some(format!("{}: {evidence}", promise.name())),
+            Verdict::Violated { evidence, .. } => {
+                Some(Evidence::from(promise.name()).with_details(evidence.clone()))
+            }
             Verdict::Held => None,
         }
     }

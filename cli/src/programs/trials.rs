@@ -325,7 +325,7 @@ impl Broken {
         {
             return Self {
                 what: format!("{} is violated", promise.name()),
-                evidence: [evidence.clone()]
+                evidence: [evidence.to_string()]
                     .into_iter()
                     .chain(player.symptoms.flood(run.now()))
                     .collect(),

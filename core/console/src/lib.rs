@@ -24,6 +24,7 @@ mod entries;
 mod etcdctl;
 mod failed_endpoints;
 mod lab;
+mod line;
 mod logs;
 mod machines;
 pub mod notation;
@@ -48,6 +49,7 @@ pub use lab::{
     NOT_CERTAIN, command_name, ends_with_client, is_client_line, is_valid_line, joining,
     parse_actions, parse_settings, parse_settings_of, presets,
 };
+pub use line::ConsoleLine;
 pub use logs::current_table;
 pub use player::{PlaybackError, PlaybackResult, Player};
 pub use shell::script::{TextCommand, text_commands};

@@ -16,9 +16,11 @@ use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_run::Run;
 use glassraft_run::check::{MissedEvents, RunObserver};
 
+use super::client_program;
 use super::context::{CommandContext, Process, Request, Started};
 use super::entries::{ConsoleEntry, Entries, EntryId, MAX_ENTRIES, OutputLimits};
 use super::failed_endpoints::FailedEndpoints;
+use super::line::ConsoleLine;
 use super::shell::error::ShellError;
 use super::shell::grammar::Line;
 use super::shell::list;
@@ -116,13 +118,37 @@ impl Console {
         id
     }
 
-    /// Adds the entry of a line and starts its command, which either ends at once or joins the running commands.
+    /// Runs a line at a node's prompt.
+    pub fn submit_line(&mut self, run: &mut Run, node: NodeId, line: &ConsoleLine) {
+        let Some(words) = &line.session_words else {
+            return self.submit_text(run, node, &line.text);
+        };
+        let place = Place { node, host: None };
+        let id = self.add_entry(run, node, &line.text);
+        let started = self.check_limits(&line.text).and_then(|()| {
+            client_program::run_line(&mut self.state.context(run, &place, None), words)
+        });
+        self.note_start(run, id, place, started.unwrap_or_else(Started::Ended));
+        self.poll(run);
+    }
+
+    /// Adds the entry of a line, and starts its command.
     fn start_line(&mut self, run: &mut Run, place: Place, line: &str) -> EntryId {
+        let id = self.add_entry(run, place.node, line);
+        let started = self.parse_and_start(run, id, &place, line);
+        self.note_start(run, id, place, started);
+        id
+    }
+
+    fn add_entry(&mut self, run: &mut Run, node: NodeId, line: &str) -> EntryId {
         // `show` and `expect` report the checks of all events up to now.
         let _reported_by_show = self.observe(run);
         self.add_to_history(line);
-        let id = self.state.entries.add(place.node, line);
-        let started = self.parse_and_start(run, id, &place, line);
+        self.state.entries.add(node, line)
+    }
+
+    /// Notes how the command of an entry has started: it either ends at once or joins the running commands.
+    fn note_start(&mut self, run: &mut Run, id: EntryId, place: Place, started: Started) {
         self.serve_requests(run, id);
         match started {
             Started::Ended(output) => {
@@ -146,7 +172,6 @@ impl Console {
                 self.state.entries.finish(id, CommandOutput::default());
             }
         }
-        id
     }
 
     /// Parses a line, and hands its commands to the shell.

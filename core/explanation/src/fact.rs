@@ -5,11 +5,11 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::Request;
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
-use glassraft_raft::{command_in, redirection_in};
+use glassraft_raft::command_in;
 pub(crate) use glassraft_reasons::{is_timeout, milestones};
 use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
 use glassraft_world::orders::Order;
-use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::raft_log::{Effect, LogEntry, Subject};
 use glassraft_world::{Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
@@ -236,18 +236,22 @@ impl<'a> Fact<'a> {
     fn of_program(system: SystemKind, client: RequestId, event: &ProgramEvent) -> Option<Self> {
         Some(match event {
             ProgramEvent::Typed(words) if system == SystemKind::Raft => {
-                let (command, key) = command_in(words)?;
+                let command = command_in(words)?;
+                let reads = match (command.effect(), command.key()) {
+                    (Effect::Read, Some(key)) => Some(Bytes::from(key.to_owned())),
+                    _ => None,
+                };
                 Self::Asked {
                     client,
                     subject: Subject::Command(command),
-                    reads: key.map(Bytes::from),
+                    reads,
                 }
             }
             ProgramEvent::Typed(words) if system.is_alternative() => {
                 let (key, asked) = asked_by_command(system, words)?;
                 Self::Asked {
                     client,
-                    subject: subject_of(&key, &asked),
+                    subject: asked.subject(&key),
                     reads: (asked == Asked::Read).then_some(key),
                 }
             }
@@ -255,7 +259,8 @@ impl<'a> Fact<'a> {
             ProgramEvent::Printed(output) => {
                 let reply = match output.outcome {
                     None => {
-                        return redirection_in(&output.text)
+                        return output
+                            .redirection()
                             .map(|to| Self::Redirected { client, to });
                     }
                     Some(Outcome::Done) => Reply::Done,
@@ -307,15 +312,4 @@ pub(crate) fn sets_timeouts(action: &Action) -> bool {
                 ..
             }
     )
-}
-
-/// What a command to Redis, ZooKeeper or Consul is about.
-fn subject_of(key: &Bytes, asked: &Asked) -> Subject {
-    let name = String::from_utf8_lossy(key);
-    let command = match asked {
-        Asked::Read => return Subject::Range(key.clone()),
-        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(value)),
-        Asked::Delete => format!("delete {name}"),
-    };
-    Subject::of_entry(&LogEntry::command(0, 0, command).with_key(&name))
 }

@@ -7,14 +7,14 @@ use glassraft_base::etcd_api::{Error, RangeRequest, RangeResponse, Request, Resp
 use glassraft_base::{NodeId, RequestId};
 use glassraft_raft::{command_in, is_local_read};
 use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
-use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::raft_log::{Effect, Subject};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind};
 
 use crate::entry_id::EntryId;
 use crate::history::appended;
 use crate::question::Moment;
 
-/// A request to etcd, or the latest command of a client program.
+/// A request to etcd, or a command of a client program.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Call {
     pub(crate) id: RequestId,
@@ -62,10 +62,10 @@ pub(crate) enum Reply {
 }
 
 impl Call {
-    /// The request with a number, unless it began too long ago.
-    pub(crate) fn find(moment: Moment<'_>, id: RequestId) -> Option<Self> {
-        let mut recent = moment.recent().rev();
-        let (start, event) = recent.find(|(_, event)| Self::begun_by(event) == Some(id))?;
+    /// The request that was sent in an event up to this moment.
+    pub(crate) fn find(moment: Moment<'_>, start: EventId) -> Option<Self> {
+        let (_, event) = moment.since(start).next()?;
+        let id = Self::begun_by(event)?;
         let mut call = Self {
             id,
             start,
@@ -160,12 +160,22 @@ impl Call {
         let mut seen = Vec::new();
         let mut own = Vec::new();
         for (id, event) in self.events(moment) {
+            // A client program can send the same command again, and later entries then belong to that one.
+            if id > self.start
+                && Self::begun_by(event) == Some(self.id)
+                && kind_of(moment, event) == self.kind
+            {
+                break;
+            }
             for entry in appended(event) {
                 let place = EntryId::of(entry);
-                let is_new = !seen.contains(&place) && !earlier_end(place);
-                if is_new && Subject::of_entry(entry).has_same_effect(subject) {
+                if seen.contains(&place) || earlier_end(place) {
+                    continue;
+                }
+                if Subject::of_entry(entry).has_same_effect(subject) {
+                    // The leader appends an entry first, and only its copy is sure to name the client.
                     seen.push(place);
-                    if !self.is_of_another(moment, id) {
+                    if entry.may_belong_to(self.id) {
                         own.push(place);
                     }
                 }
@@ -226,8 +236,12 @@ fn kind_of(moment: Moment<'_>, start: &Event) -> Kind {
         } if moment.system() == SystemKind::Raft => match command_in(words) {
             None => Kind::Other,
             Some(_) if is_local_read(words) => Kind::Local,
-            Some((_, Some(_))) if moment.frame.raft_settings().read_index() => Kind::ConfirmedRead,
-            Some((command, _)) => Kind::Logged(Subject::Command(command)),
+            Some(read)
+                if *read.effect() == Effect::Read && moment.frame.raft_settings().read_index() =>
+            {
+                Kind::ConfirmedRead
+            }
+            Some(command) => Kind::Logged(Subject::Command(command)),
         },
         EventKind::Program {
             event: ProgramEvent::Typed(words),
@@ -264,18 +278,13 @@ fn kind_in_other_system(system: SystemKind, words: &[String]) -> Kind {
     let Some((key, asked)) = asked_by_command(system, words) else {
         return Kind::Other;
     };
-    let name = String::from_utf8_lossy(&key);
-    let command = match asked {
+    match asked {
         Asked::Read if system != SystemKind::Consul || words.iter().any(|it| it == "-stale") => {
-            return Kind::Local;
+            Kind::Local
         }
-        Asked::Read => return Kind::Other,
-        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(&value)),
-        Asked::Delete => format!("delete {name}"),
-    };
-    Kind::Logged(Subject::of_entry(
-        &LogEntry::command(0, 0, command).with_key(&name),
-    ))
+        Asked::Read => Kind::Other,
+        Asked::Write(_) | Asked::Delete => Kind::Logged(asked.subject(&key)),
+    }
 }
 
 /// What the client with this number is told in an event about the request that began with `start`.
@@ -320,7 +329,7 @@ fn reply_in(system: SystemKind, client: RequestId, start: &Event, event: &Event)
                     Outcome::Unknown => Reply::Missing,
                 });
             };
-            Some(match told_by_program(system, &asked, output) {
+            Some(match told_by_program(&asked, output) {
                 Told::Waiting => return None,
                 Told::Ok if asked == Asked::Delete => Reply::Response,
                 Told::Ok => Reply::Ok,

@@ -47,6 +47,11 @@ impl<'a> Moment<'a> {
         })
     }
 
+    /// Whether an event is not too old to be among the recent ones.
+    pub(crate) fn recalls(self, id: EventId) -> bool {
+        id.0 >= self.frame.events.saturating_sub(MAX_LOOK_BACK) && id.0 >= self.trace.dropped()
+    }
+
     /// Whether the recent events are all that the run has had.
     pub(crate) fn sees_whole_run(self) -> bool {
         self.frame.events <= MAX_LOOK_BACK

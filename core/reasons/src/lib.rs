@@ -62,7 +62,7 @@ pub use forecaster::{Forecaster, MAX_FORECAST_EVENTS, MAX_FORECAST_US, forecast}
 pub use goals::why;
 pub use history::{MAX_LOOK_BACK, milestones};
 pub use leadership::working_in;
-pub use listing::{MAX_QUESTIONS, latest_request, questions};
+pub use listing::{MAX_QUESTIONS, latest_request, numbered_request, questions};
 pub use obstacle::Obstacle;
 pub use question::{Moment, Question, UnknownSubject};
 pub use reason::{Candidacy, Reason, RedisReason, Unknown};

@@ -3,10 +3,10 @@
 use std::cmp::Reverse;
 
 use bytes::Bytes;
-use glassraft_base::{NodeId, RequestId};
+use glassraft_base::NodeId;
 use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{EventKind, ProgramEvent};
+use glassraft_world::{EventId, EventKind, SystemKind};
 
 use crate::answer::{Answer, Claim, Status};
 use crate::call::Call;
@@ -53,32 +53,27 @@ pub fn questions(moment: Moment<'_>) -> Vec<Answer> {
     answers
 }
 
-/// The latest request that waits at a node, or at any node, or else the latest that has ended there. Those of simulated clients count only
-/// if the user has sent none.
+/// The event in which the latest request was sent that waits at a node, or at any node, or else the latest that has ended there. Those of
+/// simulated clients count only if the user has sent none.
 #[must_use]
-pub fn latest_request(moment: Moment<'_>, node: Option<NodeId>) -> Option<RequestId> {
+pub fn latest_request(moment: Moment<'_>, node: Option<NodeId>) -> Option<EventId> {
     let frame = moment.frame;
     let users = frame
         .exchanges()
         .iter()
         .rev()
-        .map(|exchange| exchange.client);
+        .map(|exchange| exchange.asked_in)
+        .filter(|sent_in| moment.recalls(*sent_in));
     let others = moment
         .recent()
         .rev()
-        .filter_map(|(_, event)| match &event.kind {
+        .filter_map(|(id, event)| match &event.kind {
             EventKind::Requested {
-                id,
                 request,
                 is_external,
                 ..
-            } => (!frame.is_background_request(request, *is_external)).then_some(*id),
-            EventKind::Program {
-                id,
-                event: ProgramEvent::Typed(_),
-                ..
-            } => Some(*id),
-            _ => None,
+            } => (!frame.is_background_request(request, *is_external)).then_some(id),
+            _ => Call::begun_by(event).map(|_| id),
         });
     let preferred = if frame.workload.clients > 0 {
         MAX_REQUESTS
@@ -90,6 +85,23 @@ pub fn latest_request(moment: Moment<'_>, node: Option<NodeId>) -> Option<Reques
     let here = calls.filter(|(_, call)| node.is_none_or(|wanted| call.node() == wanted));
     here.min_by_key(|(_, call)| !call.is_waiting())
         .map(|(id, _)| id)
+}
+
+/// The event in which the request with a number was sent, if it is still recorded. A request to etcd has its number in the trace.
+/// A client program can send many commands, so those of the other systems are counted from 1.
+#[must_use]
+pub fn numbered_request(moment: Moment<'_>, number: u64) -> Option<EventId> {
+    let mut requests = moment
+        .since(EventId(moment.trace.dropped()))
+        .rev()
+        .filter_map(|(sent_in, event)| Some((sent_in, Call::begun_by(event)?)));
+    let found = if moment.system() == SystemKind::Etcd {
+        requests.find(|(_, request)| request.0 == number)
+    } else {
+        let later = moment.frame.commands_typed.checked_sub(number)?;
+        requests.nth(usize::try_from(later).ok()?)
+    };
+    found.map(|(sent_in, _)| sent_in)
 }
 
 /// The most up-to-date log.

@@ -1,9 +1,9 @@
 //! What can be asked, and about which moment.
 
 use bytes::Bytes;
-use glassraft_base::{Micros, NodeId, RequestId, Role};
+use glassraft_base::{Micros, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState, Run, Trace};
-use glassraft_world::{Setup, SystemKind};
+use glassraft_world::{EventId, Setup, SystemKind};
 
 /// The subject of a question that begins with "why".
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,8 +14,8 @@ pub enum Question {
     Vote(NodeId),
     /// Why an entry is committed, why not yet, or why it was deleted. Without a term, it is the entry of the most up-to-date log.
     Entry { index: u64, term: Option<u64> },
-    /// Why a client is waiting, or why it got its answer. Of a client program, this is about the latest command.
-    Request(RequestId),
+    /// Why the client that has sent a request in this event is waiting, or why it got its answer.
+    Request(EventId),
     /// Why a node has its value of a key, or why it is behind.
     Value { key: Bytes, node: NodeId },
 }
@@ -27,8 +27,8 @@ pub enum UnknownSubject {
     Node(NodeId),
     /// No log has an entry at this index, or has recently had one.
     Entry(u64),
-    /// No request has this number.
-    Request(RequestId),
+    /// No request was sent in this event.
+    Request(EventId),
 }
 
 /// A moment of a run.

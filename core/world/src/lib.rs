@@ -78,8 +78,8 @@ pub use action::{
 };
 pub use action_error::{ActionError, ensure, ensure_valid};
 pub use clients::{
-    CallKind, ClientMove, ConsistencyModel, Exercise, MaelstromOptions, MoveReason, Operation,
-    Outcome, Output, ProgramAction, ProgramEvent, Topology, Workload,
+    CallKind, ClientMove, ConsistencyModel, Exercise, MaelstromOptions, Meaning, MoveReason,
+    Operation, Outcome, Output, ProgramAction, ProgramEvent, Topology, Workload,
 };
 pub use dial::Dial;
 pub use event::{Event, EventKind, LossReason, StreamEvent};

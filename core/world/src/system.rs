@@ -11,7 +11,7 @@
 //! 2. Write its client programs in `clients/`, as a `ProgramHandler`. The world starts, pauses and ends them, and
 //!    reports what the user types and what they print. The console and links need nothing else.
 //! 3. Report roles, log entries and contents as the shared `NodeEvent`s. `NodeContents::facts` says what tables
-//!    show.
+//!    show. Give each entry its `Effect` and its client, and each output its `Meaning`, so that nothing above has to read their texts.
 //! 4. Check its properties in `promises.rs`, and add them to `Promise`.
 //! 5. Add it to `SystemKind`, to `core/run/src/systems.rs`, to the facade, to the profiles in `Cargo.toml`, to
 //!    `tests/structure/manifests.rs`, and to the numbers
@@ -135,8 +135,6 @@ pub struct SystemInfo {
     pub help: &'static str,
     /// What a command does, for the checks.
     pub operation: ParseOperation,
-    /// The value in the response to a read; `None` if there is no such key.
-    pub value: fn(&str) -> Option<String>,
     /// The names of the system's messages ([`Packet::label`]).
     pub messages: &'static [&'static str],
 }

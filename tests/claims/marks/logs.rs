@@ -226,6 +226,7 @@ pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
         Subject::Object(object) => is_part_of(text, object.head.name.as_bytes()),
         Subject::Command(command) => text.trim_start_matches('←').split(['←', ' ']).all(|part| {
             command
+                .text()
                 .split(' ')
                 .any(|word| is_part_of(part, word.as_bytes()))
         }),

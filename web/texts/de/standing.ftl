@@ -118,6 +118,9 @@ deleted = { $system ->
 # lost = lost
 lost = verloren
 
+# no-effect = no effect: { $error }
+no-effect = ohne Wirkung: { $error }
+
 # stale = stale, because { $node } was further ahead
 stale = veraltet, weil { $node } schon weiter war
 

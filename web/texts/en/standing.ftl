@@ -59,6 +59,8 @@ deleted = { $system ->
    *[other] committed, then deleted
 }
 lost = lost
+# A write or a deletion that has been refused, with the error.
+no-effect = no effect: { $error }
 stale = stale, because { $node } was further ahead
 
 # What the client was told, unless that was OK or a value.

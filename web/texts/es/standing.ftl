@@ -118,6 +118,9 @@ deleted = { $system ->
 # lost = lost
 lost = perdida
 
+# no-effect = no effect: { $error }
+no-effect = sin efecto: { $error }
+
 # stale = stale, because { $node } was further ahead
 stale = obsoleta, porque { $node } iba por delante
 

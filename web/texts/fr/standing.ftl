@@ -118,6 +118,9 @@ deleted = { $system ->
 # lost = lost
 lost = perdue
 
+# no-effect = no effect: { $error }
+no-effect = sans effet : { $error }
+
 # stale = stale, because { $node } was further ahead
 stale = périmée, car { $node } était plus avancé
 

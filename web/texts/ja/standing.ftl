@@ -115,6 +115,9 @@ deleted = { $system ->
 # lost = lost
 lost = 消失
 
+# no-effect = no effect: { $error }
+no-effect = 反映なし：{ $error }
+
 # stale = stale, because { $node } was further ahead
 stale = { $node }が先に進んでいたため古い値
 

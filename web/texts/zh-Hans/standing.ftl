@@ -115,6 +115,9 @@ deleted = { $system ->
 # lost = lost
 lost = 已丢失
 
+# no-effect = no effect: { $error }
+no-effect = 未生效：{ $error }
+
 # stale = stale, because { $node } was further ahead
 stale = 已过时，因为 { $node } 的进度更新
 

@@ -306,7 +306,8 @@ topics! {
         "explain the present state, or print the chain of causes behind an event",
         "The answer comes first, and then a line for each node concerned, with the repair that would help.\n\
          Without a node, an entry is that of the most up-to-date log. Without a number, a request is the\n\
-         latest. `trace' shows the numbers of requests and events.",
+         latest. `trace' shows the numbers of events and of requests to etcd. In the other systems, the\n\
+         commands of all clients are counted from 1.",
         ["why leader", "why vote n2", "why entry 1", "why 12"], ["leader", "vote", "entry", "request", "value", "on"];
 
     Sleep: "shell", "sleep", ["sleep SECONDS"], "wait in simulated time", "Durations are written as for GNU sleep, such as 0.5, 3 or 2m.", [], [];

@@ -2,8 +2,7 @@
 
 use std::fmt::Write as _;
 
-use glassraft_base::RequestId;
-use glassraft_reasons::{Answer, Moment, Question, forecast, latest_request};
+use glassraft_reasons::{Answer, Moment, Question, forecast, latest_request, numbered_request};
 use glassraft_run::Run;
 use glassraft_world::EventId;
 
@@ -64,7 +63,9 @@ fn entry(run: &Run, args: &mut Arguments<'_>) -> Result<Question, LabError> {
 fn request(run: &Run, args: &mut Arguments<'_>) -> Result<Question, LabError> {
     if !args.is_empty() {
         let number = args.number("the number of a request")?;
-        return Ok(Question::Request(RequestId(number)));
+        let sent_in = numbered_request(Moment::of(run), number);
+        let missing = || LabError::failed(format!("there is no recent request {number}"));
+        return Ok(Question::Request(sent_in.ok_or_else(missing)?));
     }
     let latest = latest_request(Moment::of(run), None);
     let id = latest.ok_or_else(|| LabError::failed("there is no recent request"))?;

@@ -5,6 +5,7 @@
 
 use std::collections::VecDeque;
 
+use glassraft_base::RequestId;
 use glassraft_run::{Asked, Exchange, Frame, Told};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, SystemKind};
@@ -43,6 +44,8 @@ struct State {
 #[derive(Clone, Debug)]
 struct Request {
     asked_in: EventId,
+    /// The request itself in etcd, and else the client program that has sent it.
+    client: RequestId,
     /// `None` for a read.
     write: Option<Write>,
     is_waiting: bool,
@@ -144,6 +147,7 @@ impl Ledger {
             .retain(|request| request.asked_in >= frame.exchanges()[0].asked_in);
         self.requests.push(Request {
             asked_in: exchange.asked_in,
+            client: exchange.client,
             write,
             is_waiting: true,
             state,
@@ -151,10 +155,16 @@ impl Ledger {
         record(&mut self.changes, exchange.asked_in, state, frame);
     }
 
-    /// The write for which a leader has appended an entry. If several could be meant, none of them has a fate any more.
+    /// The write for which a leader has appended an entry. If its client has sent the same write several times, and any of these
+    /// could be meant, none of them has a fate any more.
     fn owner(&mut self, system: SystemKind, entry: &LogEntry) -> Option<&mut Write> {
         let subject = Subject::of_entry(entry);
-        let mut alike = Vec::from_iter(self.writes().filter(|write| write.is(&subject)));
+        let of_client = self
+            .requests
+            .iter_mut()
+            .filter(|request| entry.may_belong_to(request.client));
+        let mut alike = Vec::from_iter(of_client.filter_map(|request| request.write.as_mut()));
+        alike.retain(|write| write.is(&subject));
         // A client of the paper's Raft repeats its request for as long as it waits.
         let expects_entry = |write: &Write| {
             write.known.is_none()

@@ -22,7 +22,7 @@ const MAX_WRITES: usize = 64;
 /// The requests whose end has yet to be told. A write stays beyond its episode while it is undecided, or lost but still in a log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
-    /// Requests with the same content count as one write until it is committed, because their entries cannot be told apart.
+    /// Requests with the same content count as one write until it is committed, because an outcome names a write by its content.
     writes: Vec<Write>,
     /// The clients that wait, and whether each reads a key. The world limits their number.
     waiting: Vec<(RequestId, bool)>,

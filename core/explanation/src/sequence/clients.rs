@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use glassraft_base::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_base::markers::WORKER;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_raft::redirection_in;
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
@@ -100,7 +99,7 @@ impl Clients {
             }
             ProgramEvent::Printed(output) => {
                 let Some(outcome) = output.outcome else {
-                    *self.programs.get_mut(&id)? = Some(redirection_in(&output.text)?);
+                    *self.programs.get_mut(&id)? = Some(output.redirection()?);
                     return None;
                 };
                 self.programs.remove(&id)?;

@@ -9,7 +9,6 @@ use std::iter::from_fn;
 use std::mem::take;
 
 use glassraft_base::Micros;
-use glassraft_raft::redirection_in;
 use glassraft_run::{
     Frame, NodeFrame, Run, SEARCH_LIMIT_US, SeekError, StepBy, StepKind, StepMatcher, Trace,
 };
@@ -278,7 +277,7 @@ fn repeats_redirection(trace: &Trace, id: EventId, event: &Event) -> bool {
             id: client,
             event: ProgramEvent::Printed(output),
             ..
-        } => Some((*client, redirection_in(&output.text))),
+        } => Some((*client, output.redirection())),
         _ => None,
     };
     let Some((client, leader @ Some(_))) = printed(event) else {

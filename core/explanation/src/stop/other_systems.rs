@@ -2,7 +2,7 @@
 
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{
-    Event, EventKind, MessageKind, Milestone, NodeEvent, ProgramEvent, SystemKind,
+    Event, EventKind, Meaning, MessageKind, Milestone, NodeEvent, ProgramEvent, SystemKind,
 };
 
 use super::change::{Change, narrated};
@@ -65,7 +65,7 @@ impl Change<'_> {
             EventKind::Program {
                 event: ProgramEvent::Printed(output),
                 ..
-            } => output.text == "OK",
+            } => output.meaning == Meaning::Confirmation,
             _ => false,
         });
         Some(Highlight::Executed {

@@ -39,16 +39,10 @@ impl ReadResult {
                 id: client,
                 event: ProgramEvent::Printed(output),
                 ..
-            } if system != SystemKind::Maelstrom => {
-                // After MULTI, Redis puts the read off until EXEC. It would print a value in quotes.
-                if system == SystemKind::Redis && output.text == "QUEUED" {
-                    return None;
-                }
-                match told_by_program(system, &Asked::Read, output) {
-                    Told::Value { value, .. } => (client, value),
-                    _ => return None,
-                }
-            }
+            } if system != SystemKind::Maelstrom => match told_by_program(&Asked::Read, output) {
+                Told::Value { value, .. } => (client, value),
+                _ => return None,
+            },
             _ => return None,
         };
         let (asked_at, read) =

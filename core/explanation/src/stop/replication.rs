@@ -133,37 +133,31 @@ impl Change<'_> {
         Some(Highlight::Concerns(node, fate))
     }
 
-    /// Whether a leader of the paper's Raft appends a write for the second time, although it was typed only once.
+    /// Whether a leader of the paper's Raft appends a write for the second time, because its client has sent it again.
     fn is_repetition(&self) -> bool {
-        let last = self
-            .newest()
-            .filter(|entry| Subject::of_entry(entry).value().is_some());
-        if !self.is.has_paper_raft() {
+        let Some(last) = self.newest() else {
+            return false;
+        };
+        if !self.is.has_paper_raft() || Subject::of_entry(last).value().is_none() {
             return false;
         }
-        let Some(command) = last.and_then(LogEntry::as_command) else {
-            return false;
-        };
-        let is_typed = |event: &Event| match &event.kind {
-            EventKind::Program {
-                event: ProgramEvent::Typed(words),
-                ..
-            } => words.join(" ") == command,
-            _ => false,
-        };
+        let is_typed = |event: &Event| matches!(&event.kind, EventKind::Program { id, event: ProgramEvent::Typed(_), .. } if Some(*id) == last.client());
         let typed =
-            earlier(self.trace, EventId(self.after.events)).filter(|(_, event)| is_typed(event));
+            earlier(self.trace, EventId(self.after.events)).find(|(_, event)| is_typed(event));
         let was_appended = |since: EventId| {
             earlier(self.trace, self.events[0].0)
                 .take_while(|(id, _)| *id > since)
                 .filter(|(_, event)| event.node() == self.is.node)
                 .flat_map(|(_, event)| appended(event))
                 .any(|entry| {
-                    entry.as_command() == Some(command)
+                    entry.command() == last.command()
+                        && last
+                            .client()
+                            .is_some_and(|client| entry.may_belong_to(client))
                         && self.is.entry(entry.index()) == Some(entry)
                 })
         };
-        matches!(Vec::from_iter(typed)[..], [(only, _)] if was_appended(only))
+        typed.is_some_and(|(since, _)| was_appended(since))
     }
 
     /// A follower rejects a request, or its leader backs up or sends a snapshot.

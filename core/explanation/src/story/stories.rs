@@ -51,8 +51,8 @@ pub struct Stories {
     election: Option<RecordedStory>,
     /// The stories that have ended, which a copy for looking ahead shares.
     ended: VecDeque<Rc<RecordedStory>>,
-    /// The commands of client programs that have neither an entry nor a response.
-    commands: VecDeque<(RequestId, Rc<[String]>)>,
+    /// The client programs whose commands are no plain writes, and have neither an entry nor a response.
+    commands: VecDeque<RequestId>,
     acknowledgements: VecDeque<Acknowledgement>,
     survival: Survival,
     outcomes: Outcomes,
@@ -432,18 +432,18 @@ impl Stories {
                 },
                 _,
             ) => {
-                self.commands.retain(|(of, _)| *of != client);
+                self.commands.retain(|of| *of != client);
                 self.request(subject, client, event.node());
             }
-            (Fact::Answered { client, .. }, _) => self.commands.retain(|(of, _)| *of != client),
+            (Fact::Answered { client, .. }, _) => self.commands.retain(|of| *of != client),
             (
                 _,
                 EventKind::Program {
                     id,
-                    event: ProgramEvent::Started(words) | ProgramEvent::Typed(words),
+                    event: ProgramEvent::Typed(_),
                     ..
                 },
-            ) => push(&mut self.commands, (*id, Rc::clone(words)), MAX_OPEN),
+            ) => push(&mut self.commands, *id, MAX_OPEN),
             (
                 Fact::Appended {
                     entries,
@@ -464,6 +464,7 @@ impl Stories {
         let is_change = subject == Subject::Members;
         if let Some(mut write) = Write::new(self.system, subject, is_change, node, &self.frame) {
             write.client = Some(client);
+            write.sender = Some(client);
             write
                 .recorded_story
                 .add(&self.frame, node, StoryEvent::Asked);
@@ -476,23 +477,20 @@ impl Stories {
         let asking = self
             .writes
             .iter_mut()
-            .filter(|write| write.asks_for(&subject));
+            .filter(|write| write.asks_for(entry, &subject));
         if let Some(write) = asking.min_by_key(|write| write.client.is_none()) {
             return write.append(entry, leader, &self.frame);
         }
-        let command = self.commands.iter().position(|(_, words)| {
-            let mut parts = subject.written_key().into_iter().chain(subject.value());
-            subject.written_key().is_some()
-                && parts.all(|part| words.iter().any(|word| word.as_bytes() == part))
-        });
-        let mut client = command
-            .and_then(|place| self.commands.remove(place))
-            .map(|(id, _)| id);
+        let mut client = None;
+        if subject.written_key().is_some() {
+            client = entry.client().filter(|own| self.commands.contains(own));
+            self.commands.retain(|waiting| Some(*waiting) != client);
+        }
         if client.is_none()
             && let Some(first) = self
                 .writes
                 .iter_mut()
-                .find(|write| write.may_retry(&subject))
+                .find(|write| write.is_retried_by(entry, &subject))
         {
             if first.is_held_by(leader) {
                 return first.recorded_story.add(

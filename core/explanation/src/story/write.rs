@@ -20,6 +20,8 @@ pub(super) struct Write {
     system: SystemKind,
     /// The request or the client program that waits for the response.
     pub(super) client: Option<RequestId>,
+    /// The request or the client program that has sent the write, even if it has given up since.
+    pub(super) sender: Option<RequestId>,
     /// The entry, and the leader that has appended it.
     appended: Option<(LogEntry, NodeId)>,
     /// The nodes that have the entry in their logs.
@@ -48,6 +50,7 @@ impl Write {
             recorded_story: RecordedStory::new(topic(subject, is_change, node, frame)?, frame),
             system,
             client: None,
+            sender: None,
             appended: None,
             holders: BTreeSet::new(),
             cut: BTreeSet::new(),
@@ -59,15 +62,19 @@ impl Write {
         })
     }
 
-    /// Whether the write is a request for this subject that no leader has appended yet.
-    pub(super) fn asks_for(&self, subject: &Subject) -> bool {
+    /// Whether a leader appends this entry for the write, which has had none so far.
+    pub(super) fn asks_for(&self, entry: &LogEntry, subject: &Subject) -> bool {
         self.appended.is_none()
+            && self
+                .sender
+                .is_some_and(|sender| entry.may_belong_to(sender))
             && matches!(&self.recorded_story.topic, Topic::Write(own, _) | Topic::Members(own) if own.has_same_effect(subject))
     }
 
-    /// Whether the write's client still waits, and would send this subject if it tried again.
-    pub(super) fn may_retry(&self, subject: &Subject) -> bool {
-        self.client.is_some()
+    /// Whether a leader appends this entry because the write's client, which still waits, has tried again.
+    pub(super) fn is_retried_by(&self, entry: &LogEntry, subject: &Subject) -> bool {
+        self.client
+            .is_some_and(|client| entry.may_belong_to(client))
             && matches!(&self.recorded_story.topic, Topic::Write(own, _) if own == subject)
     }
 

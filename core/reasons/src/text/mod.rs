@@ -53,7 +53,7 @@ impl UnknownSubject {
         match self {
             Self::Node(node) => wording!("there is no node {node}", node = *node),
             Self::Entry(index) => wording!("no log has an entry {index}", index = *index),
-            Self::Request(id) => wording!("there is no recent request {number}", number = id.0),
+            Self::Request(_) => wording!("there is no such request"),
         }
     }
 }

@@ -20,9 +20,7 @@ mod programs;
 pub mod spread;
 
 pub use chronicle::{Access, Chronicle, Item};
-pub use explanation::{
-    Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain, without_events,
-};
+pub use explanation::{Client, Explanation, Heard, LostWrite, Moment, What, explain, to_explain};
 pub use history::{
     ClientHistory, ClientOperation, Completion, EventTime, MAX_HISTORY_BYTES, OperationOutcome,
 };

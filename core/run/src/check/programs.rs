@@ -118,10 +118,7 @@ impl ProgramOperations {
                     outcome
                 };
                 let result = match outcome {
-                    Outcome::Done => {
-                        let value = (systems::info(system).value)(&output.text);
-                        Ok(response_to(&request, value))
-                    }
+                    Outcome::Done => Ok(response_to(&request, output.value().map(str::to_owned))),
                     Outcome::Refused | Outcome::Unknown => Err(Error::ConnectionClosed),
                 };
                 EventKind::Responded {

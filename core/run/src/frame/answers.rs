@@ -6,9 +6,11 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Event, EventId, EventKind, Outcome, Output, ProgramEvent, SystemKind};
+use glassraft_world::{
+    Event, EventId, EventKind, Meaning, Outcome, Output, ProgramEvent, SystemKind,
+};
 
-use super::exchange::{Asked, Exchange, Told};
+use super::exchange::{Asked, Exchange, Failure, Told};
 use super::{Frame, NodeFrame};
 use crate::systems;
 
@@ -72,7 +74,7 @@ impl Frame {
                 result,
                 unknown,
                 ..
-            } => self.tell(*id, |_| match &**result {
+            } => self.tell(*id, failure_in_etcd(result), |_| match &**result {
                 Ok(Response::Range(range)) => {
                     found(range.kvs.first().map(|pair| pair.value.clone()))
                 }
@@ -116,10 +118,12 @@ impl Frame {
         match step {
             ProgramEvent::Typed(words) => self.ask(id, node, asked_by_command(system, words)),
             ProgramEvent::Printed(output) => {
-                self.tell(id, |asked| told_by_program(system, asked, output));
+                self.tell(id, failure_of_program(output), |asked| {
+                    told_by_program(asked, output)
+                });
             }
             ProgramEvent::Ended(_) => {
-                self.tell(id, |_| Told::NoAnswer);
+                self.tell(id, None, |_| Told::NoAnswer);
                 Rc::make_mut(&mut self.exchanges).programs.remove(&id);
             }
             _ => {}
@@ -146,6 +150,7 @@ impl Frame {
             key,
             asked,
             told: Told::Waiting,
+            failure: None,
         };
         let latest = &mut Rc::make_mut(&mut self.exchanges).latest;
         if latest.len() == MAX_EXCHANGES {
@@ -154,7 +159,12 @@ impl Frame {
         latest.push_back(exchange);
     }
 
-    fn tell(&mut self, client: RequestId, answer: impl FnOnce(&Asked) -> Told) {
+    fn tell(
+        &mut self,
+        client: RequestId,
+        failure: Option<Failure>,
+        answer: impl FnOnce(&Asked) -> Told,
+    ) {
         let waits =
             |exchange: &Exchange| exchange.client == client && exchange.told == Told::Waiting;
         let Some(place) = self.exchanges().iter().rposition(waits) else {
@@ -173,7 +183,9 @@ impl Frame {
                 .newest_catalog()
                 .map(|holder| (holder.node, newest.clone()));
         }
-        Rc::make_mut(&mut self.exchanges).latest[place].told = told;
+        let ended = &mut Rc::make_mut(&mut self.exchanges).latest[place];
+        ended.told = told;
+        ended.failure = failure;
     }
 
     fn newest_version(&self, key: &[u8]) -> Option<(Option<Bytes>, Option<u64>)> {
@@ -188,6 +200,20 @@ fn value_at(node: &NodeFrame, key: &[u8]) -> Option<Bytes> {
 
 fn found(value: Option<Bytes>) -> Told {
     Told::Value { value, newer: None }
+}
+
+fn failure_in_etcd(result: &Result<Response, Error>) -> Option<Failure> {
+    Some(Failure {
+        text: result.as_ref().err()?.to_string(),
+        is_servers_doubt: false,
+    })
+}
+
+fn failure_of_program(output: &Output) -> Option<Failure> {
+    output.is_failure().then(|| Failure {
+        text: output.text.clone(),
+        is_servers_doubt: output.meaning == Meaning::Doubt,
+    })
 }
 
 fn of_request(request: &Request) -> Option<(Bytes, Asked)> {
@@ -237,22 +263,14 @@ pub fn asked_by_command(system: SystemKind, typed: &[String]) -> Option<(Bytes, 
 
 /// What the output of a client program's command about a single key means.
 #[must_use]
-pub fn told_by_program(system: SystemKind, asked: &Asked, output: &Output) -> Told {
-    match (output.outcome, asked) {
-        (None, _) => Told::Waiting,
-        (Some(Outcome::Unknown), _) => Told::NoAnswer,
-        (Some(Outcome::Refused), Asked::Read) if output.text.starts_with("Node does not exist") => {
-            found(None)
-        }
-        (Some(Outcome::Refused), _) => Told::Refused(output.text.clone()),
-        (Some(Outcome::Done), Asked::Read)
-            if system == SystemKind::Consul && output.text.is_empty() =>
-        {
-            found(Some(Bytes::new()))
-        }
-        (Some(Outcome::Done), Asked::Read) => {
-            found((systems::info(system).value)(&output.text).map(Bytes::from))
-        }
-        (Some(Outcome::Done), _) => Told::Ok,
+pub fn told_by_program(asked: &Asked, output: &Output) -> Told {
+    if let (Asked::Read, Meaning::Found(value)) = (asked, &output.meaning) {
+        return found(value.clone().map(Bytes::from));
+    }
+    match output.outcome {
+        None => Told::Waiting,
+        Some(Outcome::Done) => Told::Ok,
+        Some(Outcome::Refused) => Told::Refused(output.text.clone()),
+        Some(Outcome::Unknown) => Told::NoAnswer,
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use glassraft_base::{NodeId, RequestId};
+use glassraft_world::raft_log::{Command, Effect, Subject};
 use glassraft_world::{EventId, SystemKind};
 
 /// A request of the user, and its answer.
@@ -17,6 +18,8 @@ pub struct Exchange {
     pub key: Bytes,
     pub asked: Asked,
     pub told: Told,
+    /// The error with which the request has ended.
+    pub failure: Option<Failure>,
     /// For a read, the values that the nodes had when it began.
     pub(super) before: Vec<Option<Bytes>>,
     /// For a read, the newest committed value when it began, and the index of that value's entry.
@@ -32,6 +35,31 @@ pub enum Asked {
     Read,
     /// The client wants to delete the key.
     Delete,
+}
+
+impl Asked {
+    /// What a command to Redis, ZooKeeper or Consul is about, if it asks this of a key.
+    #[must_use]
+    pub fn subject(&self, key: &Bytes) -> Subject {
+        let name = String::from_utf8_lossy(key);
+        Subject::Command(match self {
+            Self::Read => return Subject::Range(key.clone()),
+            Self::Write(value) => Command::new(
+                Effect::Write,
+                &["set", &name, &String::from_utf8_lossy(value)],
+            ),
+            Self::Delete => Command::new(Effect::Deletion, &["delete", &name]),
+        })
+    }
+}
+
+/// The error with which a request has ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The error in the words of the system or its client.
+    pub text: String,
+    /// Whether a server has answered that it cannot tell what becomes of the request.
+    pub is_servers_doubt: bool,
 }
 
 /// What a client has been told.

@@ -39,7 +39,7 @@ mod unsent_votes;
 
 pub use answers::{asked_by_command, told_by_program};
 pub use compare::{NodeComparison, compare_nodes};
-pub use exchange::{Asked, Exchange, Told};
+pub use exchange::{Asked, Exchange, Failure, Told};
 pub use in_flight::{InFlightMessage, InFlightMessages};
 pub use informative_messages::{News, Votes};
 pub(super) use key_frames::KeyFrames;
@@ -125,6 +125,8 @@ pub struct Frame {
     pub requests: BTreeMap<RequestId, OpenRequest>,
     /// The highest id of a request or stream so far.
     pub requests_started: u64,
+    /// How many commands client programs have read so far.
+    pub commands_typed: u64,
     /// The current workload.
     pub workload: Rc<Workload>,
     /// The open request of each workload client.
@@ -185,6 +187,7 @@ impl Frame {
             lost_messages: VecDeque::new(),
             requests: BTreeMap::new(),
             requests_started: 0,
+            commands_typed: 0,
             workload: Rc::default(),
             clients: BTreeMap::new(),
             streams: Rc::default(),
@@ -426,6 +429,9 @@ impl Frame {
         event: &ProgramEvent,
     ) {
         self.requests_started = self.requests_started.max(id.0);
+        if matches!(event, ProgramEvent::Typed(_)) {
+            self.commands_typed += 1;
+        }
         let programs = Rc::make_mut(&mut self.programs);
         match event {
             ProgramEvent::Started(words) => {

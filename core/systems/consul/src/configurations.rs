@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use glassraft_base::markers::{MEMBERS, NON_VOTERS};
+use glassraft_base::markers::MEMBERS;
 use glassraft_base::{Configuration, NodeId};
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{Command, Effect, LogEntry};
 
 /// The configuration of the snapshot or of the first start, and those of the entries after it.
 #[derive(Clone, Debug)]
@@ -66,15 +66,28 @@ impl Configurations {
     }
 }
 
+/// The word between the voters and the other servers in the entry of a configuration.
+const NON_VOTERS: &str = "non-voters";
+
 /// The command of a configuration's entry.
 pub(crate) fn encode(configuration: &Configuration) -> String {
+    words(configuration).join(" ")
+}
+
+/// A configuration as frames show it.
+pub(crate) fn shown(configuration: Configuration) -> Command {
+    let words = words(&configuration);
+    Command::new(Effect::Configuration(Rc::new(configuration)), &words)
+}
+
+fn words(configuration: &Configuration) -> Vec<String> {
     let mut words = vec![MEMBERS.to_owned()];
     words.extend(configuration.voters.iter().map(NodeId::to_string));
     if !configuration.learners.is_empty() {
         words.push(NON_VOTERS.to_owned());
         words.extend(configuration.learners.iter().map(NodeId::to_string));
     }
-    words.join(" ")
+    words
 }
 
 /// The configuration in the data of an entry, if it holds one.

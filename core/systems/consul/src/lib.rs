@@ -83,6 +83,6 @@ curl -X PUT -d '{\"TTL\":\"15s\"}' http://127.0.0.1:8500/v1/session/create
 curl 'http://127.0.0.1:8500/v1/kv/KEY?consistent&raw'
 ",
     operation: clients::operation,
-    value: clients::value,
+
     messages: message::NAMES,
 };

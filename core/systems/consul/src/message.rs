@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use raft::eraftpb::Message as RaftMessage;
 
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::call::Call;
@@ -23,7 +23,12 @@ pub(super) enum Body {
     /// A message of the Raft library. One with a snapshot carries the state.
     Raft(Box<RaftMessage>, Option<Rc<Snapshot>>),
     /// A server passes a call on to the leader.
-    Call { id: u64, call: Box<Call> },
+    Call {
+        id: u64,
+        /// The client program for which the server calls. Only the simulation knows it, so it takes no room.
+        program: Option<RequestId>,
+        call: Box<Call>,
+    },
     /// The leader's response to a `Call`.
     Response { id: u64, response: Box<Response> },
     /// The machine has refused the connection, so the call has not arrived.

@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, text};
-use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter, changed_keys};
+use glassraft_world::promises::{
+    Checker, EqualStates, Evidence, FirstSeen, Promise, Reporter, changed_keys,
+};
+use glassraft_world::raft_log::{Effect, LogEntry};
 use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
 
 use super::{ConsulContents, State};
@@ -48,14 +51,12 @@ impl Checker for ConsulChecker {
                 }
             }
             NodeEvent::Appended { entries } => {
-                let unlocks = entries.iter().filter_map(|entry| {
-                    entry
-                        .as_command()?
-                        .strip_prefix("unlock ")?
-                        .rsplit_once(' ')
-                });
-                self.releasing
-                    .extend(unlocks.map(|(key, session)| (session.to_owned(), key.to_owned())));
+                for command in entries.iter().filter_map(LogEntry::command) {
+                    if let (Effect::Unlock, Some(key)) = (command.effect(), command.key()) {
+                        self.releasing
+                            .insert((command.value().to_owned(), key.to_owned()));
+                    }
+                }
             }
             NodeEvent::Updated(contents) => {
                 if let Some(contents) = LazyContents::<ConsulContents>::unlisted(contents) {
@@ -90,10 +91,10 @@ impl ConsulChecker {
         }
         let index = state.index;
         if let Some((first, at)) = self.states.other(index, state, node, report.event) {
-            let evidence = format!(
-                "{node}'s state at index {index} differs from {first}'s (event {})",
-                at.0
-            );
+            let evidence = Evidence::from(format!(
+                "{node}'s state at index {index} differs from {first}'s"
+            ))
+            .citing(at);
             report.violation(Promise::StateMachineSafety, evidence);
         }
     }

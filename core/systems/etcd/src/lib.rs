@@ -46,6 +46,5 @@ pub const INFO: SystemInfo = SystemInfo {
     split_line: None,
     help: "",
     operation: |_| None,
-    value: |_| None,
     messages: &[],
 };

@@ -13,7 +13,7 @@ use serde_json::{Deserializer, Value};
 
 use glassraft_base::text::tenths;
 use glassraft_base::{Micros, NodeId};
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{Evidence, Promise, Reporter};
 use glassraft_world::{Event, EventId, EventKind, Exercise, NodeEvent, Outcome, Workload};
 
 use super::counter::Counter;
@@ -312,8 +312,8 @@ impl AnswerChecker {
     fn check_identifier(&mut self, identifier: &str, reporter: &mut Reporter<'_>) {
         if let Some(first) = self.identifiers.get(identifier) {
             let identifier = shown(identifier);
-            let event = first.0;
-            let evidence = format!("{identifier} had already been issued (event {event})");
+            let evidence =
+                Evidence::from(format!("{identifier} had already been issued")).citing(*first);
             reporter.violation(Promise::UniqueIdentifiers, evidence);
         } else if self.identifiers.len() < MAX_REMEMBERED {
             self.identifiers
@@ -429,10 +429,10 @@ impl AnswerChecker {
             let seconds = tenths(asked.at - at);
             let node = asked.node;
             let number = shown(number);
-            let evidence = format!(
-                "{node} is missing {number}, which was acknowledged {seconds} earlier (event {})",
-                event.0
-            );
+            let evidence = Evidence::from(format!(
+                "{node} is missing {number}, which was acknowledged {seconds} earlier"
+            ))
+            .citing(*event);
             if reporter.verdicts.get(promise).is_held() {
                 self.late.get_or_insert(reporter.event);
             }

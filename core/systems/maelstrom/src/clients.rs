@@ -8,7 +8,7 @@ use serde::Deserialize;
 use glassraft_base::markers::WORKER;
 use glassraft_base::{Change, Micros, NodeId, RequestId};
 use glassraft_world::{
-    Environment, EventId, Exercise, Operation, Outcome, ProgramEvent, ProgramHandler,
+    Environment, EventId, Exercise, Operation, Outcome, Output, ProgramEvent, ProgramHandler,
     ScheduledEvent, World,
 };
 
@@ -100,7 +100,9 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
     environment.emit_program(id, node, ProgramEvent::Typed(words.into()));
     let line = match body {
         Ok(body) => message::request(id, node, body, request).into(),
-        Err(error) => return end_request(environment, id, error, Outcome::Refused),
+        Err(error) => {
+            return end_request(environment, id, Output::response(error, Outcome::Refused));
+        }
     };
     let deadline = ClientTimer::Deadline(id, request);
     environment.schedule_after(timeout_us, ScheduledEvent::Client(deadline));
@@ -221,8 +223,7 @@ pub(super) fn on_deadline(world: &mut World<Maelstrom>, id: RequestId, request: 
     end_request(
         &mut world.environment,
         id,
-        "timed out".to_owned(),
-        Outcome::Unknown,
+        Output::response("timed out", Outcome::Unknown),
     );
 }
 
@@ -271,31 +272,26 @@ fn on_reply(environment: &mut Environment<Maelstrom>, id: RequestId, line: &str)
     } else if let Some(identifier) = long_identifier(&body, line) {
         body.fields.insert("id".to_owned(), identifier.into());
     }
-    let (text, outcome) = if is_whole(environment) {
+    let response = if is_whole(environment) {
         examine(&body, client)
     } else {
         understand(&body, client)
     };
     if client.waits && body.in_reply_to == Some(client.requests) {
-        end_request(environment, id, text, outcome);
+        end_request(environment, id, response);
     } else {
         // Without this hint, an author who forgets the field would see the right answer, and then a timeout.
         let text = if client.waits && body.in_reply_to.is_none() {
             WITHOUT_REQUEST.to_owned()
         } else {
-            text
+            response.text
         };
-        environment.emit_output(id, node, text, None);
+        environment.emit_output(id, node, Output::remark(text));
     }
 }
 
 /// Ends the request of a client.
-fn end_request(
-    environment: &mut Environment<Maelstrom>,
-    id: RequestId,
-    text: String,
-    outcome: Outcome,
-) {
+fn end_request(environment: &mut Environment<Maelstrom>, id: RequestId, response: Output) {
     let Some(program) = environment.programs.get_mut(id) else {
         return;
     };
@@ -303,22 +299,25 @@ fn end_request(
     let client = &mut program.state;
     client.waits = false;
     client.held = None;
-    if outcome == Outcome::Done {
+    if !response.is_failure() {
         environment
             .clients
             .mix
-            .learn(client, &text, environment.behaviour);
+            .learn(client, &response.text, environment.behaviour);
         client.known = match &client.sent[..] {
-            [name, key] if name == "read" => value(&text).map(|value| (key.clone(), value)),
+            [name, key] if name == "read" => {
+                value(&response.text).map(|value| (key.clone(), value))
+            }
             [_, key, .., value] => Some((key.clone(), value.clone())),
             _ => None,
         };
     }
+    let has_failed = response.is_failure();
     let worker = client.worker;
     let is_single = client.is_single;
     let has_polled = !client.consumer.uncommitted.is_empty();
     let is_final = client.test.is_some_and(|(_, options)| options.is_final);
-    environment.emit_output(id, node, text, Some(outcome));
+    environment.emit_output(id, node, response);
     if let Some(number) = worker {
         if is_final {
             let pause_us = if has_polled {
@@ -332,7 +331,7 @@ fn end_request(
         }
     } else if is_single {
         environment.programs.remove(id);
-        let exit = outcome.is_failure().into();
+        let exit = has_failed.into();
         environment.emit_program(id, node, ProgramEvent::Ended(exit));
     } else {
         prompt(environment, id, node);

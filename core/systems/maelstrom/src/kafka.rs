@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 use serde_json::Value;
 
 use glassraft_base::RequestId;
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{Evidence, Promise, Reporter};
 use glassraft_world::{EventId, Exercise, Outcome, Workload};
 
 use super::exact_json::{distinct, in_one_line};
@@ -82,7 +82,7 @@ pub struct Logs {
 }
 
 /// An offset, and what is wrong there.
-type Anomaly = (i64, String);
+type Anomaly = (i64, Evidence);
 
 impl Logs {
     /// The number of answers that were judged.
@@ -181,7 +181,8 @@ impl Logs {
                 self.logs.entry(key.to_owned()).or_default();
                 self.anomaly = Some((key.to_owned(), offset, reporter.event));
             }
-            reporter.violation(Promise::OrderedLogs, format!("log {}, {what}", shown(key)));
+            let evidence = Evidence::from(format!("log {}, ", shown(key))).then(what);
+            reporter.violation(Promise::OrderedLogs, evidence);
         }
     }
 }
@@ -202,12 +203,9 @@ impl Log {
         match self.sent.insert(asked.client, (offset, answer.event)) {
             Some((earlier, event)) if earlier > offset => Err((
                 offset,
-                format!(
-                    "nonmonotonic-send: {} was given offset {offset} after the same client had been given \
-                     offset {earlier} (event {})",
-                    shown(&message),
-                    event.0
-                ),
+                Evidence::from(format!("nonmonotonic-send: {} was given offset {offset} after the same client had been given \
+                     offset {earlier}",
+                    shown(&message))).citing(event),
             )),
             _ => Ok(()),
         }
@@ -246,7 +244,7 @@ impl Log {
                     let what = format!(
                         "nonmonotonic-poll: a client received offset {offset} after offset {earlier}"
                     );
-                    return Err((offset, what));
+                    return Err((offset, what.into()));
                 }
                 Some(earlier) if earlier + 1 < offset => {
                     self.gaps.insert(earlier + 1, (offset, event));
@@ -271,7 +269,7 @@ impl Log {
                 "offset {offset} holds {}, which no client sent",
                 shown(message)
             );
-            return Err((offset, what));
+            return Err((offset, what.into()));
         };
         // The message is already at too many offsets, so recording another would say nothing new.
         if sends.offsets.len() > sends.possible {
@@ -288,12 +286,12 @@ impl Log {
         if let [first, _] = &all[..] {
             return Err((
                 offset,
-                format!(
-                    "inconsistent-offsets: {} is at offset {offset}, which previously held {} (event {})",
+                Evidence::from(format!(
+                    "inconsistent-offsets: {} is at offset {offset}, which previously held {}",
                     shown(message),
-                    shown(&first.message),
-                    first.event.0
-                ),
+                    shown(&first.message)
+                ))
+                .citing(first.event),
             ));
         }
         sends.check(message)?;
@@ -315,14 +313,12 @@ impl Log {
         let is_passed = offsets.any(|(_, later)| later[0].polled.is_some());
         let name = if is_passed { "lost-write" } else { UNSEEN };
         let message = shown(&all[0].message);
-        let event = all[0].event.0;
-        Some((
-            *offset,
-            format!(
-                "{name}: {message} was acknowledged at offset {offset} (event {event}), but no poll has \
-                 returned it"
-            ),
+        let evidence = Evidence::from(format!(
+            "{name}: {message} was acknowledged at offset {offset}"
         ))
+        .citing(all[0].event)
+        .then(", but no poll has returned it");
+        Some((*offset, evidence))
     }
 }
 
@@ -334,17 +330,17 @@ impl Sends {
             (all, _) if all.len() <= self.possible => Ok(()),
             ([(first, event), .., (last, _)], _) => Err((
                 *last,
-                format!(
-                    "duplicate: {name} is at both offset {last} and offset {first} (event {})",
-                    event.0
-                ),
+                Evidence::from(format!(
+                    "duplicate: {name} is at both offset {last} and offset {first}"
+                ))
+                .citing(*event),
             )),
             ([(offset, _)], Some(event)) => Err((
                 *offset,
-                format!(
-                    "G1a: {name} is at offset {offset}, although it was rejected (event {})",
-                    event.0
-                ),
+                Evidence::from(format!(
+                    "G1a: {name} is at offset {offset}, although it was rejected"
+                ))
+                .citing(event),
             )),
             _ => Ok(()),
         }
@@ -354,12 +350,13 @@ impl Sends {
 fn skip(offset: i64, placed: &Placed, poll: EventId) -> Anomaly {
     (
         offset,
-        format!(
-            "poll-skip: a poll (event {}) skipped offset {offset}, which holds {} (event {})",
-            poll.0,
-            shown(&placed.message),
-            placed.event.0
-        ),
+        Evidence::from("poll-skip: a poll")
+            .citing(poll)
+            .then(format!(
+                " skipped offset {offset}, which holds {}",
+                shown(&placed.message)
+            ))
+            .citing(placed.event),
     )
 }
 

@@ -96,6 +96,6 @@ txn r KEY w KEY VALUE …     run a transaction, which may also `append KEY VALU
 {\"type\": …}                 send this message body as it is
 ",
     operation: request::operation,
-    value: request::value,
+
     messages: message::TYPES,
 };

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use glassraft_base::text::shorten;
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_world::promises::Evidence;
 use glassraft_world::{Action, Event, EventId, EventKind, Outcome, ProgramEvent, Workload};
 
 use super::reply::MALFORMED;
@@ -63,7 +64,7 @@ pub(super) struct Shortfall(pub(super) Option<Failure>);
 /// The evidence of a request that has failed.
 #[derive(Clone, Debug)]
 pub(super) struct Failure {
-    pub(super) evidence: String,
+    pub(super) evidence: Evidence,
     /// Whether a reply came, but lacked what the client had asked for.
     pub(super) is_malformed: bool,
 }
@@ -72,7 +73,7 @@ impl Failure {
     /// A copy of the failure with some words before its evidence.
     fn after(&self, words: &str) -> Self {
         Self {
-            evidence: format!("{words} {}", self.evidence),
+            evidence: Evidence::from(format!("{words} ")).then(self.evidence.clone()),
             ..*self
         }
     }
@@ -184,11 +185,9 @@ impl Operations {
         let failure = || {
             let node = asked.node;
             let kind = asked.kind();
-            let event = asked.event.0;
-            let evidence = format!(
-                "{kind} at {node} (event {event}): {}",
-                shorten(answer.text, MAX_CHARS)
-            );
+            let evidence = Evidence::from(format!("{kind} at {node}"))
+                .citing(asked.event)
+                .with_details(shorten(answer.text, MAX_CHARS).into());
             Failure {
                 evidence,
                 is_malformed,

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{NodeId, Role};
-use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter, Verdict, Verdicts};
+use glassraft_world::promises::{
+    Checker, Evidence, FirstSeen, Promise, Reporter, Verdict, Verdicts,
+};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome};
 
@@ -174,7 +176,7 @@ impl ProgramChecker {
 
     /// Judges the latest transactions, which are otherwise checked only in batches and at the end of a test. Call it on
     /// a copy when a run ends at the event `last`. Returns the evidence of a new violation of [`Promise::Isolation`].
-    pub fn conclude(&mut self, last: EventId) -> Option<String> {
+    pub fn conclude(&mut self, last: EventId) -> Option<Evidence> {
         let mut verdicts = Verdicts::default();
         self.transactions.analyse(&mut Reporter {
             event: last,
@@ -299,17 +301,17 @@ impl ProgramChecker {
                 .get(log.checked)
                 .map_or("nothing".to_owned(), describe);
             let entry = describe(&known.entry);
-            let since = format!("{} had committed it (event {})", known.node, known.at.0);
+            let since = Evidence::from(format!("{} had committed it", known.node)).citing(known.at);
             if is_leader && known.term < term {
-                let evidence = format!(
-                    "{node} is the leader of term {term} but lacks {entry} at index {index}: {since}. {node} \
-                     has {found} there"
+                let claim = format!(
+                    "{node} is the leader of term {term} but lacks {entry} at index {index}"
                 );
+                let evidence = Evidence::from(claim)
+                    .with_details(since.then(format!(". {node} has {found} there")));
                 reporter.violation(Promise::LeaderCompleteness, evidence);
             } else if index <= commit {
-                let evidence = format!(
-                    "{node} committed {found} at index {index} instead of {entry}: {since}"
-                );
+                let claim = format!("{node} committed {found} at index {index} instead of {entry}");
+                let evidence = Evidence::from(claim).with_details(since);
                 reporter.violation(Promise::StateMachineSafety, evidence);
             }
             return;

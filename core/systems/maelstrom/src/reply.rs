@@ -6,9 +6,8 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
-use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_base::text::shorten;
-use glassraft_world::{Exercise, Outcome};
+use glassraft_world::{Exercise, Meaning, Outcome, Output};
 
 use super::exact_json::{Fields, canonical, needs_quotes};
 use super::message::Body;
@@ -87,18 +86,15 @@ pub(super) fn disambiguate(
 }
 
 /// What a reply says, and what that means for the request.
-pub(super) fn understand(body: &Body, client: &Client) -> (String, Outcome) {
+pub(super) fn understand(body: &Body, client: &Client) -> Output {
     if CONFIRMATIONS.contains(&&*body.kind) {
-        return (PROGRAM_SUCCESS.to_owned(), Outcome::Done);
+        return confirmation();
     }
     let reads = client.asked == "read";
     if body.kind != "error" && reads && !client.is_keyless {
         // JSON libraries leave out a field without a value.
         let read = body.fields.get("value").filter(|value| !value.is_null());
-        return (
-            read.map_or_else(|| NO_VALUE.to_owned(), text),
-            Outcome::Done,
-        );
+        return found(read.map(text));
     }
     if body.kind != "error" {
         let most = if client.is_keyless { ANSWERS.len() } else { 1 };
@@ -124,18 +120,29 @@ pub(super) fn understand(body: &Body, client: &Client) -> (String, Outcome) {
             })
             .collect();
         return match &said[..] {
-            [] => (PROGRAM_SUCCESS.to_owned(), Outcome::Done),
-            said => (said.join(" "), Outcome::Done),
+            [] => confirmation(),
+            said => Output::response(said.join(" "), Outcome::Done),
         };
     }
     if reads && body.fields.get("code").and_then(Value::as_u64) == Some(NO_SUCH_KEY) {
-        return (NO_VALUE.to_owned(), Outcome::Done);
+        return found(None);
     }
     failure(body)
 }
 
+/// What the client prints for a successful reply that has no value.
+fn confirmation() -> Output {
+    Output::response("OK", Outcome::Done).with_meaning(Meaning::Confirmation)
+}
+
+/// What the client prints for a value, or for its absence.
+fn found(value: Option<String>) -> Output {
+    let text = value.as_deref().unwrap_or(NO_VALUE);
+    Output::response(text, Outcome::Done).with_meaning(Meaning::Found(value))
+}
+
 /// What an error says, and whether its request may have been executed.
-fn failure(body: &Body) -> (String, Outcome) {
+fn failure(body: &Body) -> Output {
     let code = body.fields.get("code").and_then(Value::as_u64);
     let outcome = match code {
         Some(code) if DEFINITE.contains(&code) => Outcome::Refused,
@@ -143,7 +150,7 @@ fn failure(body: &Body) -> (String, Outcome) {
     };
     let said = body.fields.get("text").map(text).unwrap_or_default();
     let shown_code = code.map_or_else(String::new, |code| format!(" {code}"));
-    (format!("error{shown_code}: {said}"), outcome)
+    Output::response(format!("error{shown_code}: {said}"), outcome)
 }
 
 /// Whether only a key-value store would end a request of this type in this way. A counter answers `read` too, but it
@@ -219,7 +226,7 @@ fn has_tuples(value: &Value, length: usize, first_fits: fn(&Value) -> bool) -> b
 
 /// What a reply says to a client that knows which field it waits for. As in Maelstrom, a malformed one leaves the
 /// outcome open.
-pub(super) fn examine(body: &Body, client: &Client) -> (String, Outcome) {
+pub(super) fn examine(body: &Body, client: &Client) -> Output {
     let exercise = client.test.and_then(|(exercise, _)| exercise);
     let is_strict = client.test.is_some_and(|(_, options)| options.is_strict);
     let has_fields = [
@@ -253,17 +260,17 @@ pub(super) fn examine(body: &Body, client: &Client) -> (String, Outcome) {
                 shorten(other, MAX_CHARS)
             )
         }
-        (None, ..) => return (PROGRAM_SUCCESS.to_owned(), Outcome::Done),
+        (None, ..) => return confirmation(),
         (Some(_), None, _) => format!("{kind} has no field {name}"),
         (Some(field), Some(value), _) if !(field.fits)(value) => {
             let found = shorten(&value.to_string(), MAX_CHARS);
             format!("{name} in {kind} is {found}, and not {}", field.shape)
         }
         (Some(field), Some(Value::Null), _) if !field.shape.is_empty() => {
-            return (json!([]).to_string(), Outcome::Done);
+            return found(Some(json!([]).to_string()));
         }
-        (Some(_), Some(Value::Null), _) => return (NO_VALUE.to_owned(), Outcome::Done),
-        (Some(_), Some(value), _) => return (text(value), Outcome::Done),
+        (Some(_), Some(Value::Null), _) => return found(None),
+        (Some(_), Some(value), _) => return found(Some(text(value))),
     };
-    (format!("{MALFORMED}{mistake}"), Outcome::Unknown)
+    Output::response(format!("{MALFORMED}{mistake}"), Outcome::Unknown)
 }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use glassraft_base::{Fact, NodeContents, Role, wording};
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{Command, Effect, LogEntry};
 
 /// A report as the program prints it.
 #[derive(Debug, Default, PartialEq, Deserialize)]
@@ -47,8 +47,12 @@ impl ReportLine {
             let text = text
                 .as_str()
                 .map_or_else(|| text.to_string(), str::to_owned);
-            // The view shows only the first word of a command, so no-break spaces make this text one word.
-            LogEntry::command(index, *term, text.replace(' ', "\u{a0}"))
+            let command = match text.as_str() {
+                "noop" => Command::no_op(),
+                // Traces have always had no-break spaces here.
+                _ => Command::new(Effect::Other, &[text.replace(' ', "\u{a0}")]),
+            };
+            LogEntry::of_command(index, *term, command)
         };
         let log = self.log.as_ref()?;
         Some((kept as u64 + 1..).zip(log).map(entry).collect())

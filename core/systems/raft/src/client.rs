@@ -6,14 +6,13 @@
 
 use std::collections::VecDeque;
 
-use glassraft_base::markers::RETRY;
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{
-    Environment, EventKind, Node as _, Note, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent,
-    World,
+    Environment, EventKind, Meaning, Node as _, Note, Outcome, Output, ProgramEvent,
+    ProgramHandler, ScheduledEvent, World,
 };
 
-use crate::commands::{PROGRAM, REDIRECTED, is_local_read, parse, printed};
+use crate::commands::{PROGRAM, is_local_read, parse, printed};
 use crate::name::PaperRaft;
 use crate::store::{Command, Proposal, Response};
 
@@ -173,10 +172,7 @@ impl ProgramHandler<PaperRaft> for Client {
             return;
         };
         match heard.answer {
-            Answer::Applied(response) => {
-                let (text, outcome) = printed(&response);
-                finish(env, id, text, outcome);
-            }
+            Answer::Applied(response) => finish(env, id, printed(&response)),
             Answer::NotLeader(named) if call.is_sent && call.server == heard.from => {
                 let hint = named.filter(|leader| !call.hinted.contains(leader));
                 if cluster.has_outsiders {
@@ -188,7 +184,8 @@ impl ProgramHandler<PaperRaft> for Client {
                 call.is_sent = false;
                 call.is_redirected = hint.is_some();
                 if let Some(leader) = hint {
-                    remark(env, id, format!("{REDIRECTED}{leader}"));
+                    let text = format!("-> redirected to {leader}");
+                    remark(env, id, text, Meaning::Redirection(leader));
                 }
                 set_timer(env, id, if is_fresh { 0 } else { cluster.pause_us() });
             }
@@ -278,7 +275,7 @@ fn begin(world: &mut World<PaperRaft>, id: RequestId, words: &[String], timeout_
             });
             go_on(world, id);
         }
-        (Err(error), _) => finish(env, id, error, Outcome::Refused),
+        (Err(error), _) => finish(env, id, Output::response(error, Outcome::Refused)),
         (Ok(_), None) => {}
     }
 }
@@ -300,13 +297,14 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         return;
     };
     if env.now >= call.gives_up_at {
-        let text = "Error: no response; the command may still take effect".to_owned();
-        return finish(env, id, text, Outcome::Unknown);
+        let text = "Error: no response; the command may still take effect";
+        return finish(env, id, Output::response(text, Outcome::Unknown));
     }
     let is_retry = call.is_sent;
     let is_local = call.is_local;
     if is_local && !world.members[node.index()].is_running() {
-        return finish(env, id, format!("Error: {node} is down"), Outcome::Refused);
+        let text = format!("Error: {node} is down");
+        return finish(env, id, Output::response(text, Outcome::Refused));
     }
     if is_local && is_retry {
         return set_timer(env, id, cluster.patience_us);
@@ -334,8 +332,8 @@ fn go_on(world: &mut World<PaperRaft>, id: RequestId) {
         });
     }
     if is_retry {
-        let text = format!("{RETRY}; sending request {serial} again, to {server}");
-        remark(env, id, text);
+        let text = format!("-> no response; sending request {serial} again, to {server}");
+        remark(env, id, text, Meaning::Retry);
     }
     set_timer(env, id, cluster.patience_us);
     let request = ClientRequest {
@@ -363,29 +361,30 @@ fn set_timer(env: &mut Env, id: RequestId, delay_us: Micros) {
 }
 
 /// Tells a user what the client does. The clients of the workload are silent.
-fn remark(env: &mut Env, id: RequestId, text: String) {
+fn remark(env: &mut Env, id: RequestId, text: String, meaning: Meaning) {
     if let Some(program) = env.programs.get(id)
         && !matches!(program.state.kind, Kind::Workload(_))
     {
-        env.emit_output(id, program.node, text, None);
+        env.emit_output(id, program.node, Output::remark(text).with_meaning(meaning));
     }
 }
 
 /// Prints the result of the present command.
-fn finish(env: &mut Env, id: RequestId, text: String, outcome: Outcome) {
+fn finish(env: &mut Env, id: RequestId, response: Output) {
     let Some(program) = env.programs.get_mut(id) else {
         return;
     };
     program.state.call = None;
     let node = program.node;
     let kind = program.state.kind;
-    env.emit_output(id, node, text, Some(outcome));
+    let has_failed = response.is_failure();
+    env.emit_output(id, node, response);
     if kind == Kind::Session {
         prompt(env, id, node);
         // A line may have been typed in the meantime.
         set_timer(env, id, 0);
     } else {
-        end(env, id, outcome.is_failure().into());
+        end(env, id, has_failed.into());
     }
 }
 

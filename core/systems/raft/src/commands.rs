@@ -1,13 +1,10 @@
 //! What a user types at the client program, and what it prints.
 
-use glassraft_base::NodeId;
-use glassraft_world::{KeyAccess, Outcome};
+use glassraft_world::{KeyAccess, Meaning, Outcome, Output, raft_log};
 
 use crate::store::{Command, MAX_TEXT_BYTES, Response};
 
 pub(crate) const PROGRAM: &str = "kv";
-
-pub(crate) const REDIRECTED: &str = "-> redirected to ";
 
 const USAGE: &str = "the commands are `put KEY VALUE', `get KEY', `append KEY VALUE' and `del KEY'";
 
@@ -69,21 +66,10 @@ pub fn is_local_read(words: &[String]) -> bool {
     matches!(words, [name, _, flag] if name == "get" && flag == LOCAL)
 }
 
-/// The command in a client's words as its entry shows it, and the key if it only reads one. `None` if it is not valid.
+/// The command in a client's words, as its entry shows it; `None` if it is not valid.
 #[must_use]
-pub fn command_in(words: &[String]) -> Option<(String, Option<String>)> {
-    let command = parse(words).ok()?;
-    let shown = command.to_string();
-    Some(match command {
-        Command::Get(key) => (shown, Some(key)),
-        _ => (shown, None),
-    })
-}
-
-/// The node to which a client was redirected, if `text` is the client's remark about that.
-#[must_use]
-pub fn redirection_in(text: &str) -> Option<NodeId> {
-    NodeId::parse(text.trim_end().strip_prefix(REDIRECTED)?)
+pub fn command_in(words: &[String]) -> Option<raft_log::Command> {
+    Some(parse(words).ok()?.shown())
 }
 
 fn too_long() -> String {
@@ -103,16 +89,15 @@ pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
 }
 
 /// What the program prints for a response.
-pub(crate) fn printed(response: &Response) -> (String, Outcome) {
-    match response {
-        Response::Done => ("OK".to_owned(), Outcome::Done),
-        Response::Value(None) => (NO_VALUE.to_owned(), Outcome::Done),
-        Response::Value(Some(value)) => (format!("\"{value}\""), Outcome::Done),
-        Response::TooLong => (too_long(), Outcome::Refused),
-    }
-}
-
-/// The value in what `get` or `append` has printed.
-pub(crate) fn value(text: &str) -> Option<String> {
-    Some(text.strip_prefix('"')?.strip_suffix('"')?.to_owned())
+pub(crate) fn printed(response: &Response) -> Output {
+    let (text, meaning) = match response {
+        Response::Done => ("OK".to_owned(), Meaning::Confirmation),
+        Response::Value(None) => (NO_VALUE.to_owned(), Meaning::Found(None)),
+        Response::Value(Some(value)) => (
+            format!("\"{value}\""),
+            Meaning::Found(Some(value.to_string())),
+        ),
+        Response::TooLong => return Output::response(too_long(), Outcome::Refused),
+    };
+    Output::response(text, Outcome::Done).with_meaning(meaning)
 }

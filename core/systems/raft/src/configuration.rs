@@ -1,8 +1,10 @@
 //! Configurations as entries of the log, and their majorities (§6).
 
-use glassraft_base::markers::{MEMBERS, NON_VOTERS};
+use std::rc::Rc;
+
+use glassraft_base::markers::MEMBERS;
 use glassraft_base::{Configuration, NodeId};
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{Command, Effect, LogEntry};
 
 /// The configuration with exactly these members.
 pub(crate) fn of_members(mut voters: Vec<NodeId>) -> Configuration {
@@ -16,23 +18,32 @@ pub(crate) fn of_members(mut voters: Vec<NodeId>) -> Configuration {
 
 /// The command of a configuration's entry: `members n1 n2`, or `members n1 n2 + n2 n3` with the old members first.
 pub(crate) fn encode(configuration: &Configuration) -> Vec<u8> {
+    words(configuration).join(" ").into_bytes()
+}
+
+/// A configuration as events show it.
+pub(crate) fn shown(configuration: Configuration) -> Command {
+    let words = words(&configuration);
+    Command::new(Effect::Configuration(Rc::new(configuration)), &words)
+}
+
+fn words(configuration: &Configuration) -> Vec<String> {
     let old = configuration.outgoing.iter().map(NodeId::to_string);
     let plus = is_joint(configuration).then(|| "+".to_owned());
     let new = configuration.voters.iter().map(NodeId::to_string);
-    let words: Vec<String> = old.chain(plus).chain(new).collect();
-    format!("{MEMBERS} {}", words.join(" ")).into_bytes()
+    [MEMBERS.to_owned()]
+        .into_iter()
+        .chain(old)
+        .chain(plus)
+        .chain(new)
+        .collect()
 }
 
-/// The configuration in the command of an entry, such as `members n1 n2`, if it holds one. Consul's non-voters are left out.
-#[must_use]
-pub fn decode_configuration(command: &[u8]) -> Option<Configuration> {
+/// The configuration in the data of an entry, if it holds one.
+pub(crate) fn decode_configuration(command: &[u8]) -> Option<Configuration> {
     let names = str::from_utf8(command.strip_prefix(MEMBERS.as_bytes())?).ok()?;
     let mut configuration = Configuration::default();
-    for word in names
-        .strip_prefix(' ')?
-        .split(' ')
-        .take_while(|word| *word != NON_VOTERS)
-    {
+    for word in names.strip_prefix(' ')?.split(' ') {
         match word {
             "+" => configuration.outgoing = std::mem::take(&mut configuration.voters),
             _ => configuration.voters.push(NodeId::parse(word)?),
@@ -44,7 +55,12 @@ pub fn decode_configuration(command: &[u8]) -> Option<Configuration> {
 /// The configuration in an entry of the paper's Raft or of Consul, if it holds one.
 #[must_use]
 pub fn configuration_of(entry: &LogEntry) -> Option<Configuration> {
-    decode_configuration(entry.data())
+    match entry.command().map(Command::effect) {
+        Some(Effect::Configuration(configuration)) => Some(Configuration::clone(configuration)),
+        Some(_) => None,
+        // A node's own log has the encoded entries, and not those that events show.
+        None => decode_configuration(entry.data()),
+    }
 }
 
 pub(crate) fn is_joint(configuration: &Configuration) -> bool {

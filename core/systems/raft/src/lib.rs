@@ -57,8 +57,8 @@ mod table_row;
 mod timers;
 
 pub use changes::{Leftovers, RuleChanges};
-pub use commands::{command_in, is_local_read, is_request_name, redirection_in};
-pub use configuration::{configuration_of, decode_configuration, has_majority};
+pub use commands::{command_in, is_local_read, is_request_name};
+pub use configuration::{configuration_of, has_majority};
 pub use node::inspect;
 pub use rpc::answers_snapshot;
 pub use settings::Settings;
@@ -99,6 +99,6 @@ del KEY                     delete a key
 kv put KEY VALUE            send one command as a new client
 ",
     operation: commands::operation,
-    value: commands::value,
+
     messages: &[],
 };

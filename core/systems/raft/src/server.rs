@@ -27,6 +27,7 @@ use std::rc::Rc;
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
 use glassraft_world::orders::RuleChange;
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Message as _, NodeEvent, NodeHost, Note, PeerProgress, Ruling};
 
 use crate::adjusted::{Adjusted, Decision};
@@ -269,12 +270,26 @@ impl Server {
         self.report_role(host);
         if let Some(written) = self.raft.write(&mut host.environment.pool) {
             if !written.is_empty() {
-                let entries = written.iter().map(shown).collect();
+                let entries = written
+                    .iter()
+                    .map(|it| self.shown_with_client(it))
+                    .collect();
                 host.emit(NodeEvent::Appended { entries });
             }
             self.start_write(host);
         }
         self.apply_committed(host);
+    }
+
+    /// An entry as events show it, with the client that waits for it at this node.
+    fn shown_with_client(&self, entry: &LogEntry) -> LogEntry {
+        let shown = shown(entry);
+        if self.is_leader()
+            && let Some((name, _)) = Proposal::of(entry).and_then(|proposal| proposal.origin)
+        {
+            shown.note_client(self.callers.get(&name).map(|(_, program)| *program));
+        }
+        shown
     }
 
     pub(crate) fn start_write(&mut self, host: &mut Host<'_>) {

@@ -1,7 +1,7 @@
 //! The state machine: a key-value store that executes each command of a client once (§8).
 
 use std::any::Any;
-use std::fmt;
+
 use std::rc::Rc;
 
 use imbl::OrdMap;
@@ -10,8 +10,9 @@ use serde::{Deserialize, Serialize};
 use bytes::Bytes;
 use glassraft_base::{Fact, KeyStore, NodeContents, wording};
 use glassraft_world::keys_changed;
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{self, Effect, LogEntry};
 
+use crate::configuration::{self, configuration_of};
 use crate::status::{PendingQuery, SnapshotInfo, Status};
 
 /// The maximum length of a key or a value.
@@ -21,7 +22,7 @@ pub(crate) const MAX_TEXT_BYTES: usize = 4_096;
 pub const TABLE_KEYS: [&str; 3] = ["x", "y", "z"];
 
 /// What a client asks of the store.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Command {
     Put(String, String),
     Get(String),
@@ -30,14 +31,16 @@ pub(crate) enum Command {
     Append(String, String),
 }
 
-impl fmt::Display for Command {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Put(key, value) => write!(f, "put {key} {value}"),
-            Self::Get(key) => write!(f, "get {key}"),
-            Self::Del(key) => write!(f, "del {key}"),
-            Self::Append(key, value) => write!(f, "append {key} {value}"),
-        }
+impl Command {
+    /// The command as events show it.
+    pub(crate) fn shown(&self) -> raft_log::Command {
+        let (effect, words): (Effect, &[&str]) = match self {
+            Self::Put(key, value) => (Effect::Write, &["put", key, value]),
+            Self::Get(key) => (Effect::Read, &["get", key]),
+            Self::Del(key) => (Effect::Deletion, &["del", key]),
+            Self::Append(key, end) => (Effect::Other, &["append", key, end]),
+        };
+        raft_log::Command::new(effect, words)
     }
 }
 
@@ -51,7 +54,7 @@ pub(crate) enum Response {
 }
 
 /// What an entry of the log holds, unless it is a no-op entry or a configuration.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Proposal {
     /// The client and its serial number for this command; `None` in the entries of a table.
     pub(crate) origin: Option<(String, u64)>,
@@ -88,25 +91,18 @@ impl Proposal {
 
 /// An entry of the log, as events show it.
 pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
-    let text = match Proposal::of(entry) {
-        Some(Proposal {
-            command: Command::Get(key),
-            ..
-        }) => return LogEntry::read(entry.index(), entry.term(), "get", &key),
-        Some(Proposal {
-            command:
-                ref command @ (Command::Put(ref key, _)
-                | Command::Append(ref key, _)
-                | Command::Del(ref key)),
-            ..
-        }) => {
-            return LogEntry::command(entry.index(), entry.term(), command.to_string())
-                .with_key(key);
-        }
-        None if entry.data().is_empty() => "noop".to_owned(),
-        None => String::from_utf8_lossy(entry.data()).into_owned(),
+    let index = entry.index();
+    let term = entry.term();
+    let command = match Proposal::of(entry) {
+        Some(proposal) => match &proposal.command {
+            Command::Put(key, value) if proposal == Proposal::made_up(index, term) => {
+                raft_log::Command::new(Effect::MadeUpWrite { index, term }, &["put", key, value])
+            }
+            command => command.shown(),
+        },
+        None => configuration_of(entry).map_or_else(raft_log::Command::no_op, configuration::shown),
     };
-    LogEntry::command(entry.index(), entry.term(), text)
+    LogEntry::of_command(index, term, command)
 }
 
 /// The state machine of a node. Copies share what does not change.

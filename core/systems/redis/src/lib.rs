@@ -73,6 +73,6 @@ redis-cli -p 26379 SENTINEL get-master-addr-by-name mymaster
 SHUTDOWN [NOSAVE]           stop the server but not its sentinel; `redis-server' restarts it
 ",
     operation: clients::operation,
-    value: clients::value,
+
     messages: message::NAMES,
 };

@@ -1,7 +1,7 @@
 //! The promises of Redis.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, EqualStates, Evidence, FirstSeen, Promise, Reporter};
 use glassraft_world::{Event, EventKind, NodeEvent};
 
 use super::{Keyspace, LongId, RedisContents};
@@ -34,11 +34,7 @@ impl Checker for RedisChecker {
                     report.undecided(Promise::OnePrimary);
                 }
                 if let Some((first, at)) = self.primaries.other(term, node, *node, report.event) {
-                    let evidence = format!(
-                        "{node} became the primary of epoch {term}, which already had {first} as its primary \
-                         (event {})",
-                        at.0
-                    );
+                    let evidence = Evidence::from(format!("{node} became the primary of epoch {term}, which already had {first} as its primary")).citing(at);
                     report.violation(Promise::OnePrimary, evidence);
                 }
             }
@@ -64,10 +60,11 @@ impl RedisChecker {
         let position = (server.offset, server.history);
         let data = &server.data;
         if let Some((first, at)) = self.positions.other(position, data, node, report.event) {
-            let evidence = format!(
-                "{node}'s keys at offset {} differ from {first}'s (event {})",
-                server.offset, at.0
-            );
+            let evidence = Evidence::from(format!(
+                "{node}'s keys at offset {} differ from {first}'s",
+                server.offset
+            ))
+            .citing(at);
             report.violation(Promise::SameHistory, evidence);
         }
     }

@@ -1,5 +1,6 @@
 //! Replies of a server, and how `redis-cli` prints them.
 
+use glassraft_world::{Meaning, Outcome, Output};
 use std::fmt::Write as _;
 
 use bytes::Bytes;
@@ -26,6 +27,22 @@ pub enum Reply {
 impl Reply {
     /// The reply to a command that has nothing else to say.
     pub const OK: Self = Self::Status("OK");
+
+    /// The reply to a command that waits for the end of its transaction.
+    pub const QUEUED: Self = Self::Status("QUEUED");
+
+    /// The response of a client program that prints this reply as `text`.
+    pub(crate) fn printed_as(&self, text: String) -> Output {
+        let meaning = match self {
+            Self::Error(_) => return Output::response(text, Outcome::Refused),
+            Self::Bulk(value) => Meaning::Found(Some(String::from_utf8_lossy(value).into())),
+            Self::Nil => Meaning::Found(None),
+            _ if *self == Self::OK => Meaning::Confirmation,
+            _ if *self == Self::QUEUED => Meaning::Queued,
+            _ => Meaning::Other,
+        };
+        Output::response(text, Outcome::Done).with_meaning(meaning)
+    }
 
     /// A string.
     pub fn text(text: impl Into<String>) -> Self {

@@ -72,6 +72,6 @@ zkCli.sh                    open a separate session; `-server 127.0.0.1:2182' co
 nc 127.0.0.1 2181           send n1 a four-letter word, as in `echo srvr | nc 127.0.0.1 2181'
 ",
     operation: clients::operation,
-    value: clients::value,
+
     messages: message::NAMES,
 };

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::ids::{SessionId, Zxid};
@@ -132,6 +132,8 @@ pub(super) struct Synchronization {
 pub(super) struct Forwarded {
     pub(super) session: SessionId,
     pub(super) xid: u64,
+    /// The client program, which only the simulation knows.
+    pub(super) client: RequestId,
     pub(super) write: Write,
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
-use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Checker, EqualStates, Evidence, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
 
@@ -89,10 +89,10 @@ impl ZooKeeperChecker {
                 report.undecided(Promise::TotalOrder);
             }
             if let Some((first, at)) = self.committed.other(place, entry, node, report.event) {
-                let evidence = format!(
-                    "{node} and {first} committed different changes at log position {place} (event {})",
-                    at.0
-                );
+                let evidence = Evidence::from(format!(
+                    "{node} and {first} committed different changes at log position {place}"
+                ))
+                .citing(at);
                 report.violation(Promise::TotalOrder, evidence);
             }
         }
@@ -107,10 +107,10 @@ impl ZooKeeperChecker {
         }
         let earlier = server.compared.replace(tree.clone());
         if let Some((first, at)) = self.trees.other(zxid, tree, node, report.event) {
-            let evidence = format!(
-                "{node}'s znodes after change {zxid} differ from {first}'s (event {})",
-                at.0
-            );
+            let evidence = Evidence::from(format!(
+                "{node}'s znodes after change {zxid} differ from {first}'s"
+            ))
+            .citing(at);
             report.violation(Promise::PrefixProperty, evidence);
         }
         if let Some((session, path)) = tree.orphan(earlier.as_ref()) {

@@ -11,7 +11,7 @@ use glassraft_world::DurableState;
 use glassraft_world::raft_log::{Entries, LogEntry};
 
 use super::ids::Zxid;
-use super::tree::{Change, DataTree, Operation};
+use super::tree::{Change, DataTree};
 
 /// The limit of changes in the log (`snapCount`).
 const MAX_LOG: usize = 100_000;
@@ -225,11 +225,7 @@ impl Storage {
 
 /// A change as frames show it.
 pub(super) fn entry(index: u64, change: &Change) -> LogEntry {
-    let entry = LogEntry::command(index, change.zxid.epoch(), change.to_string());
-    match &change.operation {
-        Operation::Create { path, .. } | Operation::SetData(path, _) | Operation::Delete(path) => {
-            entry.with_key(path)
-        }
-        _ => entry,
-    }
+    let entry = LogEntry::of_command(index, change.zxid.epoch(), change.shown());
+    entry.note_client(change.client);
+    entry
 }

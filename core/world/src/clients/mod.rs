@@ -11,7 +11,7 @@ mod workload;
 
 pub use client_move::{CallKind, ClientMove, MoveReason};
 pub use exercise::{ConsistencyModel, Exercise, MaelstromOptions, Topology};
-pub use program_event::{Outcome, Output, ProgramAction, ProgramEvent};
+pub use program_event::{Meaning, Outcome, Output, ProgramAction, ProgramEvent};
 pub(crate) use programs::Programs;
 pub(crate) use workload::WorkloadClients;
 pub use workload::{Operation, Workload};

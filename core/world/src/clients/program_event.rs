@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
 use serde::{Deserialize, Serialize};
 
 use super::client_move::ClientMove;
@@ -59,6 +60,78 @@ pub struct Output {
     /// Of the response to a command: what it says about the command's effect. `None` for anything else,
     /// such as a message that was published.
     pub outcome: Option<Outcome>,
+    /// What the text tells, so that nothing has to read it. Neither traces nor hashes contain this.
+    pub meaning: Meaning,
+}
+
+/// What the output of a client program tells.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Meaning {
+    /// The command has found this value, or else no such key.
+    Found(Option<String>),
+    /// The command has succeeded, and has nothing else to say.
+    Confirmation,
+    /// Redis has put the command off until the end of its transaction.
+    Queued,
+    /// A server has answered, but cannot tell whether the command takes effect.
+    Doubt,
+    /// The client is told to ask this node.
+    Redirection(NodeId),
+    /// The client has had no response, and sends its command again.
+    Retry,
+    /// Anything else, which is only for the user to read.
+    Other,
+}
+
+impl Output {
+    /// The response to a command.
+    #[must_use]
+    pub fn response(text: impl Into<String>, outcome: Outcome) -> Self {
+        Self {
+            outcome: Some(outcome),
+            ..Self::remark(text)
+        }
+    }
+
+    /// An output that does not end a command.
+    #[must_use]
+    pub fn remark(text: impl Into<String>) -> Self {
+        Self {
+            text: text.into(),
+            outcome: None,
+            meaning: Meaning::Other,
+        }
+    }
+
+    /// The same output, with what it tells.
+    #[must_use]
+    pub fn with_meaning(self, meaning: Meaning) -> Self {
+        Self { meaning, ..self }
+    }
+
+    /// Whether the output ends a command that was not, or perhaps not, executed.
+    #[must_use]
+    pub fn is_failure(&self) -> bool {
+        self.outcome.is_some_and(Outcome::is_failure)
+    }
+
+    /// The value that the command has found.
+    #[must_use]
+    pub fn value(&self) -> Option<&str> {
+        match &self.meaning {
+            Meaning::Found(value) => value.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// The node that the client is told to ask.
+    #[must_use]
+    pub fn redirection(&self) -> Option<NodeId> {
+        match self.meaning {
+            Meaning::Redirection(node) => Some(node),
+            _ => None,
+        }
+    }
 }
 
 /// What the response to a command says about its effect.

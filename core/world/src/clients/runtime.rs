@@ -136,20 +136,13 @@ impl<S: Parts> Environment<S> {
     }
 
     /// Reports what a program prints. An outcome ends a command.
-    pub fn emit_output(
-        &mut self,
-        id: RequestId,
-        node: NodeId,
-        text: String,
-        outcome: Option<Outcome>,
-    ) {
-        let output = Rc::new(Output { text, outcome });
-        self.emit_program(id, node, ProgramEvent::Printed(output));
+    pub fn emit_output(&mut self, id: RequestId, node: NodeId, output: Output) {
+        self.emit_program(id, node, ProgramEvent::Printed(Rc::new(output)));
     }
 
     /// Ends a program that cannot do its work.
     pub fn fail_program(&mut self, id: RequestId, node: NodeId, error: String) {
-        self.emit_output(id, node, error, Some(Outcome::Refused));
+        self.emit_output(id, node, Output::response(error, Outcome::Refused));
         self.emit_program(id, node, ProgramEvent::Ended(1));
     }
 }

@@ -4,12 +4,14 @@
 
 mod checker;
 mod equal_states;
+mod evidence;
 mod first_seen;
 mod promise;
 mod verdict;
 
 pub use checker::{Checker, GivenAnswer};
 pub use equal_states::{EqualStates, Replicated, changed_keys, maps_stay_equal, sets_stay_equal};
+pub use evidence::Evidence;
 pub use first_seen::FirstSeen;
 pub use promise::Promise;
 pub use verdict::{Reporter, Verdict, Verdicts};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::EventId;
 use glassraft_base::NodeId;
 
-use super::Promise;
+use super::{Evidence, Promise};
 
 /// Whether a promise was kept so far.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,7 +18,7 @@ pub enum Verdict {
         /// The first event that violated the promise.
         at: EventId,
         /// The proof of the first violation.
-        evidence: String,
+        evidence: Evidence,
         /// The number of further violations.
         later: u64,
     },
@@ -71,7 +71,8 @@ impl Reporter<'_> {
     }
 
     /// Reports that the present event breaks a promise.
-    pub fn violation(&mut self, promise: Promise, evidence: String) {
+    pub fn violation(&mut self, promise: Promise, evidence: impl Into<Evidence>) {
+        let evidence: Evidence = evidence.into();
         self.verdicts.violations += 1;
         let verdict = self.verdicts.violated.entry(promise).or_default();
         match verdict {
@@ -79,7 +80,7 @@ impl Reporter<'_> {
                 *verdict = Verdict::Violated {
                     at: self.event,
                     evidence: match &self.verdicts.outside_faults {
-                        Some(faults) => format!("{evidence}. Before that, {faults}"),
+                        Some(faults) => evidence.then(format!(". Before that, {faults}")),
                         None => evidence,
                     },
                     later: 0,
@@ -91,10 +92,10 @@ impl Reporter<'_> {
 
     /// Reports that a term has a second leader.
     pub fn two_leaders(&mut self, term: u64, (first, first_at): (NodeId, EventId), second: NodeId) {
-        let event = first_at.0;
-        let evidence = format!(
-            "{second} is the leader of term {term}, which already had {first} as its leader (event {event})"
+        let claim = format!(
+            "{second} is the leader of term {term}, which already had {first} as its leader"
         );
+        let evidence = Evidence::from(claim).citing(first_at);
         self.violation(Promise::ElectionSafety, evidence);
     }
 }

@@ -8,7 +8,10 @@ use prost::Message as _;
 use raft::eraftpb::{ConfChange, ConfChangeSingle, ConfChangeV2, Entry, EntryType};
 use smallvec::SmallVec;
 
+use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{InternalRaftRequest, same_bytes};
+
+use super::command::{Command, Effect};
 
 /// A log entry. Clones share its data.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,10 +33,10 @@ struct Inner {
     entry_type: i32,
     /// The entry's data. It is shared, so decoding a request copies no keys and values.
     data: Bytes,
-    /// If the command only reads a key, where that key begins in the data. Neither traces nor hashes contain this.
-    read_key_at: Option<u8>,
-    /// Where the key of a command ends, if it contains spaces. Neither traces nor hashes contain this.
-    key_end: Option<u16>,
+    /// The command of another system than etcd, whose text is the entry's data.
+    command: Option<Box<Command>>,
+    /// The client for which a leader has appended the entry. Neither traces nor hashes contain this.
+    client: OnceCell<RequestId>,
     /// The decoded data, once it was asked for.
     request: OnceCell<Option<InternalRaftRequest>>,
 }
@@ -55,8 +58,8 @@ impl LogEntry {
             term: entry.term,
             entry_type: entry.entry_type,
             data: std::mem::take(&mut entry.data),
-            read_key_at: None,
-            key_end: None,
+            command: None,
+            client: OnceCell::new(),
             request: OnceCell::new(),
         }))
     }
@@ -77,76 +80,62 @@ impl LogEntry {
             term,
             entry_type: EntryType::EntryNormal as i32,
             data,
-            read_key_at: None,
-            key_end: None,
+            command: None,
+            client: OnceCell::new(),
             request: OnceCell::new(),
         }))
     }
 
     /// An entry with a command of another system than etcd.
     #[must_use]
-    pub fn command(index: u64, term: u64, command: String) -> Self {
+    pub fn of_command(index: u64, term: u64, command: Command) -> Self {
         Self(Rc::new(Inner {
             index,
             term,
             entry_type: COMMAND,
-            data: command.into(),
-            read_key_at: None,
-            key_end: None,
+            data: command.data(),
+            command: Some(Box::new(command)),
+            client: OnceCell::new(),
             request: OnceCell::new(),
         }))
     }
 
-    /// An entry with a command that only reads a key.
-    #[must_use]
-    pub fn read(index: u64, term: u64, verb: &str, key: &str) -> Self {
-        Self(Rc::new(Inner {
-            index,
-            term,
-            entry_type: COMMAND,
-            data: format!("{verb} {key}").into(),
-            read_key_at: u8::try_from(verb.len() + 1).ok(),
-            key_end: None,
-            request: OnceCell::new(),
-        }))
-    }
-
-    /// Notes the key that follows the first word of a new entry's command, so that it can be told from the value.
-    #[must_use]
-    pub fn with_key(mut self, key: &str) -> Self {
-        let parts = if key.contains(' ') {
-            self.as_command()
-                .and_then(|command| command.split_once(' '))
-        } else {
-            None
-        };
-        let end = parts
-            .filter(|(_, rest)| rest.starts_with(key))
-            .map(|(verb, _)| verb.len() + 1 + key.len());
-        if let Some(inner) = Rc::get_mut(&mut self.0) {
-            inner.key_end = end.and_then(|at| u16::try_from(at).ok());
+    /// Notes for which client a leader appends this entry, if it does so for a client.
+    pub fn note_client(&self, client: Option<RequestId>) {
+        if let Some(client) = client {
+            self.0.client.get_or_init(|| client);
         }
-        self
     }
 
-    pub(super) fn key_end(&self) -> Option<usize> {
-        self.0.key_end.map(usize::from)
+    /// The request or the client program for which a leader has appended the entry. A follower's copy need not know it.
+    #[must_use]
+    pub fn client(&self) -> Option<RequestId> {
+        self.0.client.get().copied()
+    }
+
+    /// Whether the entry belongs to this client, or to none that is known.
+    #[must_use]
+    pub fn may_belong_to(&self, client: RequestId) -> bool {
+        self.client().is_none_or(|own| own == client)
+    }
+
+    /// The command of another system than etcd.
+    #[must_use]
+    pub fn command(&self) -> Option<&Command> {
+        self.0.command.as_deref()
     }
 
     /// The key that the entry's command reads, if it does nothing else.
     #[must_use]
     pub fn read_key(&self) -> Option<&[u8]> {
-        self.0.data.get(self.0.read_key_at?.into()..)
+        let read = self.command().filter(|it| *it.effect() == Effect::Read)?;
+        read.key().map(str::as_bytes)
     }
 
-    /// The command of another system than etcd.
+    /// The text of the [command](Self::command).
     #[must_use]
     pub fn as_command(&self) -> Option<&str> {
-        let is_command = self.0.entry_type == COMMAND;
-        if !is_command {
-            return None;
-        }
-        std::str::from_utf8(&self.0.data).ok()
+        self.command().map(Command::text)
     }
 
     /// The raft crate's entry, without its data.

@@ -10,6 +10,7 @@
 //! (`etcdserver/server.go`, `snapshot`). A leader's snapshot replaces the log at once, and the log
 //! on the disk with the sync.
 
+mod command;
 mod copy;
 mod election;
 mod entry;
@@ -28,6 +29,7 @@ use raft::eraftpb::{ConfState, Entry, HardState, Message, Snapshot, SnapshotMeta
 use raft::{GetEntriesContext, RaftState, Storage, StorageError};
 use smallvec::SmallVec;
 
+pub use command::{Command, Effect};
 pub use copy::{blank_of, copy_raft};
 pub use election::campaign_as_only_voter;
 pub use entry::{Entries, EntryPool, LogEntry};

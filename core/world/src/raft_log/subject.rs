@@ -6,9 +6,8 @@ use glassraft_base::etcd_api::{
     AlarmAction, Compare, Operation, Request, RequestUnion, TxnRequest,
 };
 use glassraft_base::kubernetes::{self, ObjectWrite, Writer};
-use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REGISTER, SERVER_HEALTH};
 
-use super::LogEntry;
+use super::{Command, Effect, LogEntry};
 
 /// The subject of an entry or a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,17 +43,16 @@ pub enum Subject {
     /// The name of a member, and where clients reach it. Each one tells the others after its first start.
     Address,
     /// A command of another system than etcd.
-    Command(String),
+    Command(Command),
 }
 
 impl Subject {
     /// The subject of a log entry.
     #[must_use]
     pub fn of_entry(entry: &LogEntry) -> Self {
-        match entry.as_command() {
-            // The empty entry of Consul's leader.
-            Some("noop") => return Self::Empty(entry.term()),
-            Some(command) => return Self::of_command(command, entry),
+        match entry.command() {
+            Some(command) if *command.effect() == Effect::NoOp => return Self::Empty(entry.term()),
+            Some(command) => return Self::Command(command.clone()),
             None => {}
         }
         let request = entry.request();
@@ -69,26 +67,6 @@ impl Subject {
                 .request()
                 .map_or(Self::Empty(entry.term()), |asked| Self::of_request(&asked)),
         }
-    }
-
-    fn of_command(command: &str, entry: &LogEntry) -> Self {
-        if let Some((start, rest)) = entry
-            .key_end()
-            .and_then(|end| command.split_at_checked(end))
-        {
-            return Self::Command(format!(
-                "{start}{AFTER_KEY}{}",
-                rest.strip_prefix(' ').unwrap_or(rest)
-            ));
-        }
-        let (verb, key, value) = words(command);
-        Self::Command(
-            if verb == "put" && place_in(value) == Some((entry.index(), entry.term())) {
-                format!("{PLACED} {key} {value}")
-            } else {
-                command.to_owned()
-            },
-        )
     }
 
     /// The subject of a request.
@@ -127,24 +105,17 @@ impl Subject {
     /// The index and the term of an entry whose value only repeats them, as in the entries of a table of logs.
     #[must_use]
     pub fn place(&self) -> Option<(u64, u64)> {
-        let Self::Command(command) = self else {
-            return None;
-        };
-        let (verb, _, value) = words(command);
-        if verb != PLACED {
-            return None;
+        match *self.effect()? {
+            Effect::MadeUpWrite { index, term } => Some((index, term)),
+            _ => None,
         }
-        place_in(value)
     }
 
-    /// The command of another system than etcd, as a client would type it.
+    /// What the command of another system than etcd does.
     #[must_use]
-    pub fn typed(&self) -> Option<String> {
+    pub fn effect(&self) -> Option<&Effect> {
         match self {
-            Self::Command(command) if self.place().is_some() => {
-                Some(command.replacen(PLACED, "put", 1))
-            }
-            Self::Command(command) => Some(command.clone()),
+            Self::Command(command) => Some(command.effect()),
             _ => None,
         }
     }
@@ -155,14 +126,12 @@ impl Subject {
         match self {
             Self::Put { key, .. } | Self::Delete(key) | Self::Txn(key) => Some(key),
             Self::Object(object) => Some(&object.key),
-            Self::Command(command) => {
-                let (verb, key, _) = words(command);
-                let mut writes = WRITES
-                    .iter()
-                    .chain(&DELETIONS)
-                    .filter(|known| verb.eq_ignore_ascii_case(known));
-                writes.next().map(|_| key.as_bytes())
-            }
+            Self::Command(command) => match command.effect() {
+                Effect::Write | Effect::MadeUpWrite { .. } | Effect::Deletion => {
+                    command.key().map(str::as_bytes)
+                }
+                _ => None,
+            },
             _ => None,
         }
     }
@@ -173,12 +142,10 @@ impl Subject {
         match self {
             Self::Put { value, .. } => Some(value),
             Self::Object(object) => Some(&object.value),
-            Self::Command(command) => {
-                let (verb, _, value) = words(command);
-                let mut writes = WRITES.iter();
-                let is_write = writes.any(|known| verb.eq_ignore_ascii_case(known));
-                is_write.then_some(without_expiry(value).as_bytes())
-            }
+            Self::Command(command) => match command.effect() {
+                Effect::Write | Effect::MadeUpWrite { .. } => Some(command.value().as_bytes()),
+                _ => None,
+            },
             _ => None,
         }
     }
@@ -186,19 +153,16 @@ impl Subject {
     /// Whether the entry or request deletes its key.
     #[must_use]
     pub fn is_deletion(&self) -> bool {
-        matches!(self, Self::Delete(_) | Self::Command(_))
-            && self.written_key().is_some()
-            && self.value().is_none()
+        matches!(self, Self::Delete(_)) || self.effect() == Some(&Effect::Deletion)
     }
 
     /// Whether ZooKeeper or Consul logs this for itself: a client's session, or the health of a server.
     #[must_use]
     pub fn is_housekeeping(&self) -> bool {
-        matches!(self, Self::Command(command) if match words(command) {
-            (CREATE_SESSION | CLOSE_SESSION, ..) => true,
-            (REGISTER, _, rest) => rest.starts_with(SERVER_HEALTH),
-            _ => false,
-        })
+        matches!(
+            self.effect(),
+            Some(Effect::SessionStart | Effect::SessionEnd | Effect::ServerHealth)
+        )
     }
 
     /// Whether both do the same, although a client and a log may spell the command differently.
@@ -224,40 +188,6 @@ impl Subject {
             Self::Range(key) | Self::Txn(key) => kubernetes::is_own_key(key),
             _ => false,
         }
-    }
-}
-
-/// The commands of other systems than etcd that write a value, and those that delete a key.
-const WRITES: [&str; 4] = ["put", "create", "set", PLACED];
-
-const DELETIONS: [&str; 2] = ["delete", "del"];
-
-/// The verb of a `put` whose value is the index and the term of its own entry, such as `3.4`. It needs its own verb because a client may
-/// write the same value in any entry.
-const PLACED: &str = "entry";
-
-/// The index and the term in a value such as `3.4`.
-fn place_in(value: &str) -> Option<(u64, u64)> {
-    let (index, term) = value.split_once('.')?;
-    Some((index.parse().ok()?, term.parse().ok()?))
-}
-
-/// The space after a key that contains ordinary spaces. It looks like them, but no keyboard has it.
-const AFTER_KEY: char = '\u{2005}';
-
-/// The verb and the key of a command, and the rest.
-fn words(command: &str) -> (&str, &str, &str) {
-    let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
-    let parts = rest.split_once(AFTER_KEY).or_else(|| rest.split_once(' '));
-    let (key, value) = parts.unwrap_or((rest, ""));
-    (verb, key, value)
-}
-
-/// A value without the time at which Redis deletes it.
-fn without_expiry(value: &str) -> &str {
-    match value.rsplit_once(" PXAT ") {
-        Some((value, time)) if time.bytes().all(|digit| digit.is_ascii_digit()) => value,
-        _ => value,
     }
 }
 

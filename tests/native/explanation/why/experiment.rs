@@ -191,7 +191,11 @@ fn contradicts(finding: &Finding, answer: &Answer, run: &Run) -> bool {
             answer.status == Status::Reached
         }
         (Finding::Writes { subjects, fate, .. }, Question::Request(id)) => {
-            let exchange = run.frame().exchanges().iter().rfind(|it| it.client == *id);
+            let exchange = run
+                .frame()
+                .exchanges()
+                .iter()
+                .rfind(|it| it.asked_in == *id);
             let is_meant = exchange.is_some_and(|it| {
                 let glassraft_run::Asked::Write(value) = &it.asked else {
                     return false;

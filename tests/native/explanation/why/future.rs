@@ -177,10 +177,13 @@ impl Trial<'_> {
     }
 
     fn client(&self) -> RequestId {
-        let Question::Request(id) = self.answer.question else {
+        let Question::Request(sent_in) = self.answer.question else {
             panic!("only a request has a client");
         };
-        id
+        match self.run.trace().get(sent_in).unwrap().kind {
+            EventKind::Requested { id, .. } | EventKind::Program { id, .. } => id,
+            _ => panic!("only a client sends a request"),
+        }
     }
 
     fn told(&mut self) -> Option<Told> {

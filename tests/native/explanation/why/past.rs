@@ -1,7 +1,7 @@
 //! Confirms from the trace what an answer says about the past. It uses no function of `glassraft_reasons` for that.
 
 use glassraft_base::etcd_api::{Request, Response};
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{NodeId, RequestId, Role};
 use glassraft_reasons::{
     Answer, Aside, Candidacy, Claim, NodeReason, Part, Question, Reason, RedisReason, Refusal,
 };
@@ -37,6 +37,14 @@ struct Past<'a> {
 }
 
 impl Past<'_> {
+    /// The request to etcd that was sent in an event.
+    fn request_in(&self, event: EventId) -> Option<RequestId> {
+        match self.run.trace().get(event)?.kind {
+            EventKind::Requested { id, .. } => Some(id),
+            _ => None,
+        }
+    }
+
     fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         let trace = self.run.trace();
         trace
@@ -217,11 +225,11 @@ impl Past<'_> {
                 self.has_voted(voter, candidate, self.term_of(voter)) || self.run.frame().loaded_at().is_some()
             }
             (&Claim::Refused { voter, candidate }, _) => self.requests(candidate, voter).any(|(_, loss)| loss.is_none()),
-            (Claim::GotValue(value), Question::Request(client)) => self.events().all(|event| match &event.kind {
-                EventKind::Requested { id, request, .. } if id == client => {
+            (Claim::GotValue(value), Question::Request(sent_in)) => self.events().all(|event| match &event.kind {
+                EventKind::Requested { id, request, .. } if Some(*id) == self.request_in(*sent_in) => {
                     matches!(&**request, Request::Range(range) if !range.count_only && !range.keys_only && range.range_end.is_empty())
                 }
-                EventKind::Responded { id, result, .. } if id == client => {
+                EventKind::Responded { id, result, .. } if Some(*id) == self.request_in(*sent_in) => {
                     matches!(&**result, Ok(Response::Range(range)) if range.kvs.first().map(|it| &it.value) == value.as_ref())
                 }
                 _ => true,

@@ -147,7 +147,7 @@ pub(super) fn questions_in(run: &Run) -> Vec<Question> {
         all.extend(latest_request(moment, Some(own.node)).map(Question::Request));
     }
     let users = frame.exchanges().iter().rev().take(2);
-    all.extend(users.map(|exchange| Question::Request(exchange.client)));
+    all.extend(users.map(|exchange| Question::Request(exchange.asked_in)));
     all.extend(frame.committed_term(2).map(|term| Question::Entry {
         index: 2,
         term: Some(term),

@@ -18,7 +18,7 @@ fn verdict(system: SystemKind, script: &str) -> [String; 2] {
     let shown = console.run_line("show").unwrap();
     let first = console.observer().first_violation();
     match first.map(|(promise, _)| console.observer().verdict(promise)) {
-        Some(Verdict::Violated { evidence, .. }) => [evidence.clone(), shown],
+        Some(Verdict::Violated { evidence, .. }) => [evidence.to_string(), shown],
         _ => panic!("nothing is violated with seed 1:\n{output}"),
     }
 }

@@ -27,6 +27,15 @@ impl Draft {
     }
 }
 
+/// A write of the user's client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientWrite {
+    pub key: String,
+    pub value: String,
+    /// The node that gets the request; `None` for whichever leads when it is sent.
+    pub node: Option<NodeId>,
+}
+
 /// Why a draft cannot be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DraftError {

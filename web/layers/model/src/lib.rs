@@ -59,7 +59,7 @@ pub use form_field::FormField;
 pub use glassraft_explanation::sequence::as_shown;
 pub use hand_made::{Call, HandMade, is_made_up};
 pub use inspection::Inspection;
-pub use lecture::{Draft, DraftError, Prompt};
+pub use lecture::{ClientWrite, Draft, DraftError, Prompt};
 pub use manual::ManualPage;
 pub use members::members_label;
 pub use menu::{MenuAction, MenuTarget};

@@ -12,6 +12,7 @@ use glassraft_world::{ActionError, EventId, SetupError};
 use super::file_error::FileError;
 use super::saved_session::{SavedAt, StorageError};
 use super::search::Unavailable;
+use crate::lecture::DraftError;
 
 /// A message to the user at the top of the app.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,6 +123,8 @@ pub enum CommandError {
     Branch(BranchError),
     /// A replay does not reach its target.
     Run(ReplayError),
+    /// A write cannot be sent.
+    Write(DraftError),
     /// A typed line is invalid, for this reason.
     Line(String),
     /// A saved session cannot be restored.

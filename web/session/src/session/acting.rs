@@ -1,12 +1,14 @@
 //! The user's actions, each of which goes to a live cluster or to the player, where it becomes a step of *Undo*.
 
 use glassraft_base::NodeId;
-use glassraft_console::{EntryId, is_valid_line, parse_actions};
+use glassraft_console::{ConsoleLine, EntryId, is_valid_line, parse_actions};
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use glassraft_maelstrom::is_request;
 use glassraft_world::{Action, SystemKind};
 
-use crate::model::{CommandError, Notice};
+use crate::model::{ClientWrite, CommandError, Notice};
+
+use crate::words::ask::line_for;
 
 use super::cluster::live::followed_cluster::{Remote, RemoteRequest};
 use super::state::Session;
@@ -46,21 +48,26 @@ impl Session {
 
     /// Runs a line at the prompt of a node.
     pub(super) fn submit(&mut self, node: NodeId, line: String) -> Result<(), CommandError> {
+        self.submit_line(node, line.into())
+    }
+
+    fn submit_line(&mut self, node: NodeId, line: ConsoleLine) -> Result<(), CommandError> {
         self.player.finish_step();
+        let text = &line.text;
         if let Some(remote) = self.remote_to_act_on() {
-            remote.outbox.push(RemoteRequest::Line(node, line.clone()));
-            self.player.console.add_to_history(&line);
+            remote.outbox.push(RemoteRequest::Line(node, text.clone()));
+            self.player.console.add_to_history(text);
             return Ok(());
         }
-        let is_action = parse_actions(self.run(), &line).is_some();
+        let is_action = parse_actions(self.run(), text).is_some();
         // A line in the past would start a branch, and there is none without the programs.
-        if (!self.player.playback.is_live() || is_request(&line) || is_action)
+        if (!self.player.playback.is_live() || is_request(text) || is_action)
             && let Err(error) = self.player.check_programs()
         {
-            self.player.console.add_to_history(&line);
+            self.player.console.add_to_history(text);
             return Err(error);
         }
-        if is_valid_line(self.run(), &line) && !is_action {
+        if is_valid_line(self.run(), text) && !is_action {
             // A line such as `show` leaves the rest of a question's script on its branch.
             self.undo.remember(&self.player, None);
         } else {
@@ -70,22 +77,34 @@ impl Session {
         self.player.submit(node, line)
     }
 
-    /// Sends a write, and shows the moment at which the leader appends it.
-    pub(super) fn step_through(&mut self, node: NodeId, line: &str) -> Result<(), CommandError> {
+    /// Sends a write at the shown moment.
+    pub(super) fn write(&mut self, write: &ClientWrite) -> Result<(), CommandError> {
+        let (node, line) = self.line_for(write)?;
+        self.submit_line(node, line)
+    }
+
+    /// Sends a write, and shows what its recipient does with it.
+    pub(super) fn step_through(&mut self, write: &ClientWrite) -> Result<(), CommandError> {
+        let (node, line) = self.line_for(write)?;
         self.questions
             .begin_undo_step(&mut self.player, &mut self.undo, None)?;
         self.player.playback.begin_stepping();
         if self.setup().system == SystemKind::Maelstrom || self.remote_to_act_on().is_some() {
             // Another process runs this cluster, and its events are yet to come.
-            return self.submit(node, line.to_owned());
+            return self.submit_line(node, line);
         }
-        self.player.prepare_to_act(line)?;
+        self.player.prepare_to_act(&line.text)?;
         if let Some(observer) = self.player.seen_by {
-            self.submit(node, line.to_owned())?;
+            self.submit_line(node, line)?;
             return self.player.step_as(observer);
         }
-        self.player
-            .take_step(|playback, source| playback.step_into_write(source, node, line))
+        self.player.step_into_write(write)
+    }
+
+    /// The recipient of a write at the shown moment, and its line in the console.
+    fn line_for(&mut self, write: &ClientWrite) -> Result<(NodeId, ConsoleLine), CommandError> {
+        self.player.finish_step();
+        line_for(self.setup(), self.player.playback.frame(), write).map_err(CommandError::Write)
     }
 
     /// Asks a question of the class, or changes the members.

@@ -14,8 +14,8 @@ use glassraft_share::{Position, Start};
 use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
-    Destination, FuturesCommand, Inspection, Item, Notice, PageView, QuizKind, SearchRequest,
-    SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
+    ClientWrite, Destination, FuturesCommand, Inspection, Item, Notice, PageView, QuizKind,
+    SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
 };
 use crate::texts::Voice;
 
@@ -170,8 +170,10 @@ pub enum SessionCommand {
     RunLine(NodeId, String),
     /// Run a line at the prompt of a node, pause, and show the step that it causes with its rules.
     ExplainLine(NodeId, String),
+    /// Send this write, and close the form that has made it.
+    Write(ClientWrite),
     /// Pause, send this write, and show its first step.
-    StepThrough(NodeId, String),
+    StepThrough(ClientWrite),
     /// Send a line to a command that reads input; `None` is the end of input.
     TypeInput(EntryId, Option<String>),
     /// Interrupt a command, as Ctrl-C does.

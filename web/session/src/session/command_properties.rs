@@ -63,10 +63,12 @@ impl Properties {
                 replaces_action: true,
                 ..ON_RUN
             },
-            C::ToggleNode(_) | C::Act(_) | C::SubmitLine(..) | C::RunLine(..) => Self {
-                acts: true,
-                ..ON_RUN
-            },
+            C::ToggleNode(_) | C::Act(_) | C::SubmitLine(..) | C::RunLine(..) | C::Write(_) => {
+                Self {
+                    acts: true,
+                    ..ON_RUN
+                }
+            }
             C::NextPause
             | C::SkipToOutcome
             | C::NextPhase

@@ -43,7 +43,7 @@ pub use cluster::captions::choice::BROKEN_SHOWN_US;
 pub use cluster::captions::lesson_caption::pause_text;
 pub use cluster::captions::reading_time::{READING_MS, reading_ms};
 pub use cluster::captions::stop_and_story::Insight;
-pub use cluster::client_form::FormCommand;
+pub use cluster::client_form::{FormCommand, SentWrite};
 pub use cluster::programs::client_requests::{ClientRequest, ClientRow};
 pub use cluster::programs::conflict::Conflict;
 pub use cluster::programs::moments_chart::{ChartMessage, MomentsChart};

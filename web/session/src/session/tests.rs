@@ -9,7 +9,7 @@ use glassraft_share::Start;
 use glassraft_share::run_log::{self, Mark};
 use glassraft_world::Setup;
 
-use crate::model::{Item, QuizQuestion, Speed};
+use crate::model::{ClientWrite, Item, QuizQuestion, Speed};
 
 use super::cluster::first_run;
 use super::cluster::live::followed_cluster::Remote;
@@ -107,13 +107,18 @@ fn stepping_through_a_write_waits_for_a_leader_and_holds_a_pending_run() {
     let mut session = fresh();
     let node = NodeId::new(1).unwrap();
     session.player.seek(0).unwrap();
-    session.step_through(node, "etcdctl put k emma").unwrap();
+    let write = ClientWrite {
+        key: "k".to_owned(),
+        value: "emma".to_owned(),
+        node: None,
+    };
+    session.step_through(&write).unwrap();
     let caption = throttled_view(&session).caption.unwrap();
     assert!(
         matches!(&caption.sentence, Caption::Proposed { subject, .. } if subject.value() == Some(b"emma"))
     );
     assert_eq!(session.player.branches.list().count(), 2);
-    session.player.submit_now(node, "run 3s");
+    session.player.submit_now(node, &"run 3s".to_owned().into());
     assert!(session.player.needs_time());
     session.player.step(StepKind::Change.into()).unwrap();
     session.player.take_step(Playback::finish_glide).unwrap();
@@ -129,7 +134,7 @@ fn a_click_starts_a_node_from_the_directory_that_has_replaced_its_own() {
         "mv /var/lib/etcd /var/lib/old",
         "etcdutl snapshot restore a.db --data-dir /var/lib/etcd",
     ] {
-        session.player.submit_now(node, line);
+        session.player.submit_now(node, &line.to_owned().into());
         let run = session.player.branches.run_mut();
         for _ in 0..500 {
             run.step();

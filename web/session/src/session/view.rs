@@ -300,14 +300,21 @@ impl View {
             .is_some_and(|prompt| **prompt == Prompt::Request)
     }
 
-    /// The last typed write with its line in the console, if it has failed.
-    pub fn failed_write(&self) -> Option<(&Draft, &ConsoleEntry)> {
-        let (draft, after) = self.lecture.form().sent.as_ref()?;
-        let entry = self.entries.iter().find(|entry| Some(entry.id) > *after)?;
-        entry
-            .exit
-            .is_some_and(|status| status != 0)
-            .then_some((draft, entry))
+    /// The last typed write with its error, if it has failed by the shown moment.
+    pub fn failed_write(&self) -> Option<(&Draft, &str)> {
+        let sent = self.lecture.form().sent.as_ref()?;
+        let error = if self.setup.system == SystemKind::Maelstrom {
+            // Frames do not follow the requests to a student's program, but its run has no other branches either.
+            let mut entries = self.entries.iter();
+            let own = entries.find(|entry| Some(entry.id) > sent.after_line)?;
+            if own.exit? == 0 {
+                return None;
+            }
+            &own.output.last()?.text
+        } else {
+            &sent.request(&self.frame)?.failure.as_ref()?.text
+        };
+        Some((&sent.draft, error))
     }
 
     /// What the form holds. The text of a write that has failed comes back.

@@ -1,5 +1,7 @@
 //! Texts about log entries, for the view and for the table of logs.
 
+use std::fmt;
+
 use glassraft_base::etcd_api::Operation;
 use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_raft::configuration_of;
@@ -41,6 +43,30 @@ impl EntryId {
     }
 }
 
+/// What an entry says in a picture: `x←5`, `←5`, `dune` or `del x`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct EntryLabel {
+    /// The key before the arrow, which may be empty; `None` if there is no arrow.
+    pub(crate) key: Option<String>,
+    /// The value, or else what the entry does.
+    pub(crate) value: String,
+}
+
+impl From<String> for EntryLabel {
+    fn from(value: String) -> Self {
+        Self { key: None, value }
+    }
+}
+
+impl fmt::Display for EntryLabel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.key {
+            Some(key) => write!(f, "{key}←{}", self.value),
+            None => f.write_str(&self.value),
+        }
+    }
+}
+
 /// The value that an entry writes, or else its operation.
 pub(crate) fn value(entry: &LogEntry, known: &KnownKeys, max_chars: usize) -> String {
     if let Some(configuration) = configuration_of(entry) {
@@ -50,11 +76,7 @@ pub(crate) fn value(entry: &LogEntry, known: &KnownKeys, max_chars: usize) -> St
     match (subject.value(), &subject) {
         (_, Subject::Object(object)) => shortened(object.head.name.as_bytes(), max_chars),
         (Some(value), _) => shortened(value, max_chars),
-        // The first word tells what it does.
-        (None, Subject::Command(command)) => {
-            let name = command.split(' ').next().unwrap_or_default();
-            shortened(name.as_bytes(), max_chars)
-        }
+        (None, Subject::Command(command)) => shortened(command.verb().as_bytes(), max_chars),
         (None, Subject::Delete(key)) => operation_on("del", key, known, max_chars),
         (None, Subject::Range(key)) => operation_on("get", key, known, max_chars),
         (None, Subject::Txn(key)) => operation_on("txn", key, known, max_chars),
@@ -88,26 +110,25 @@ pub(crate) fn keyed_value(
     known: &KnownKeys,
     key_chars: usize,
     max_chars: usize,
-) -> String {
+) -> EntryLabel {
     let text = value(entry, known, max_chars);
     let subject = Subject::of_entry(entry);
     let key = subject.written_key().or(entry.read_key());
     let Some(key) = key.filter(|own| (1..=key_chars).contains(&own.len())) else {
-        return text;
+        return text.into();
     };
     match (&subject, subject.value()) {
-        (Subject::Put { .. } | Subject::Command(_), Some(_)) if !is_made_up(entry) => {
-            known.with_key(Some(key), key_chars, &text)
+        (Subject::Put { .. } | Subject::Command(_), Some(_))
+            if !is_made_up(entry) && !text.is_empty() =>
+        {
+            EntryLabel {
+                key: Some(known.label(key, key_chars)),
+                value: text,
+            }
         }
-        (Subject::Command(_), None) => format!("{text} {}", known.label(key, key_chars)),
-        _ => text,
+        (Subject::Command(_), None) => format!("{text} {}", known.label(key, key_chars)).into(),
+        _ => text.into(),
     }
-}
-
-/// Whether a text of [`keyed_value`] shows this value in full.
-pub(crate) fn spells(text: &str, value: &str) -> bool {
-    text.strip_suffix(value)
-        .is_some_and(|key| key.is_empty() || key.ends_with('←'))
 }
 
 /// An entry as it was typed: `put /shelf/4 emma`.

@@ -116,7 +116,10 @@ fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
 /// Finds that a read has returned a value which another node had already replaced.
 fn newer_value(moment: Moment<'_>, call: &Call) -> Option<Aside> {
     let mut exchanges = moment.frame.exchanges().iter();
-    match exchanges.rfind(|exchange| exchange.client == call.id)?.told {
+    match exchanges
+        .rfind(|exchange| exchange.asked_in == call.start())?
+        .told
+    {
         Told::Value { newer: Some(_), .. } => Some(Aside::Stale),
         _ => None,
     }

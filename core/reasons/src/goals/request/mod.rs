@@ -5,7 +5,7 @@ mod confirmation;
 mod paper_raft;
 mod waiting;
 
-use glassraft_base::RequestId;
+use glassraft_world::EventId;
 
 use crate::analysis::Analysis;
 use crate::answer::Claim;
@@ -16,15 +16,12 @@ use crate::reason::Unknown;
 
 pub(super) fn answer(
     moment: Moment<'_>,
-    id: RequestId,
+    sent_in: EventId,
 ) -> Result<(Claim, Analysis), UnknownSubject> {
-    let Some(call) = Call::find(moment, id) else {
-        let is_forgotten = !moment.sees_whole_run() && id.0 <= moment.frame.requests_started;
-        let found = (Claim::GotResponse, Analysis::unknown(Unknown::NotRecorded));
-        return is_forgotten
-            .then_some(found)
-            .ok_or(UnknownSubject::Request(id));
-    };
+    if !moment.recalls(sent_in) {
+        return Ok((Claim::GotResponse, Analysis::unknown(Unknown::NotRecorded)));
+    }
+    let call = Call::find(moment, sent_in).ok_or(UnknownSubject::Request(sent_in))?;
     Ok(match &call.end {
         Some(end) => answered::answer(moment, &call, end),
         None => (

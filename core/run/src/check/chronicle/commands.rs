@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::systems;
 use glassraft_base::etcd_api::KeyRange;
-use glassraft_world::{KeyAccess, SystemKind};
+use glassraft_world::{KeyAccess, Meaning, Output, SystemKind};
 
 use super::intent::{Answer, Form, Intent, Item, ReadIntent, limited};
 use super::redis::of_redis;
@@ -58,7 +58,7 @@ fn conditional(item: Item) -> Intent {
 fn of_zookeeper(name: &str, arguments: &[&str]) -> Option<Intent> {
     let place = arguments.iter().position(|word| word.starts_with('/'))?;
     match (name, &arguments[place..]) {
-        ("get", [path, ..]) => Some(read(path, Form::WithStat, false)),
+        ("get", [path, ..]) => Some(read(path, Form::Plain, false)),
         ("delete", [path, ..]) => Some(Intent::Write(vec![Item::deleted(path)])),
         ("deleteall", [path, ..]) => Some(Intent::Write(vec![Item::under(path)])),
         ("set", [path, value, ..]) if !value.starts_with('-') => {
@@ -138,11 +138,10 @@ fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
 }
 
 /// What a program has printed as the successful response to a command.
-pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer {
+pub(super) fn answer(intent: &Intent, output: &Output) -> Answer {
+    let text = &output.text;
     let items = match intent {
-        Intent::Read(reading) => {
-            returned(system, reading, text).unwrap_or_else(|| vec![Item::default()])
-        }
+        Intent::Read(reading) => returned(reading, output).unwrap_or_else(|| vec![Item::default()]),
         _ => Vec::new(),
     };
     let denials: &[&str] = match intent {
@@ -156,17 +155,15 @@ pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer 
         text.starts_with("Error!") || text.contains("ERR ") || text.contains("WRONGTYPE ");
     Answer {
         items,
-        has_held: !is_denial && !has_error,
+        has_held: output.meaning == Meaning::Confirmation || !is_denial && !has_error,
     }
 }
 
 /// The keys and values in the response to a read; `None` if its text cannot be understood.
-fn returned(system: SystemKind, reading: &ReadIntent, text: &str) -> Option<Vec<Item>> {
+fn returned(reading: &ReadIntent, output: &Output) -> Option<Vec<Item>> {
+    let text = &output.text;
     let [KeyRange::One(asked)] = &reading.covers[..] else {
         return None;
-    };
-    let single = |printed| {
-        limited((systems::info(system).value)(printed).map(|value| Item::new(asked, value)))
     };
     let row = |name| {
         text.lines()
@@ -174,8 +171,7 @@ fn returned(system: SystemKind, reading: &ReadIntent, text: &str) -> Option<Vec<
     };
     Some(match reading.form {
         Form::Opaque => return None,
-        Form::Plain => single(text),
-        Form::WithStat => single(text.split("\ncZxid = ").next()?),
+        Form::Plain => limited(output.value().map(|value| Item::new(asked, value))),
         Form::Lines => limited(text.lines().map(|line| {
             // If a line has several colons, nothing tells where its key ends.
             let pair = line

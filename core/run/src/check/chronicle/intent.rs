@@ -126,13 +126,12 @@ pub(super) struct ReadIntent {
 /// How a response presents its values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Form {
-    /// The response has the same form as that of the system's simplest read.
+    /// The response has the value of one key.
     #[default]
     Plain,
     /// The response has no values, or none that can be understood.
     Opaque,
-    /// ZooKeeper's value, followed by the numbers of its znode.
-    WithStat,
+
     /// A line `KEY:VALUE` for each key.
     Lines,
     /// Consul's table with the rows `Key` and `Value`.

@@ -10,8 +10,8 @@ use std::collections::VecDeque;
 use glassraft_base::etcd_api::KeyRange;
 use glassraft_base::{HaltReason, Micros, NodeId, RequestId, Role};
 use glassraft_world::{
-    Action, ClockChange, Event, EventId, EventKind, NodeEvent, Note, Outcome, Output, ProgramEvent,
-    SystemKind,
+    Action, ClockChange, Event, EventId, EventKind, Meaning, NodeEvent, Note, Outcome, Output,
+    ProgramEvent, SystemKind,
 };
 
 pub use intent::Item;
@@ -22,9 +22,6 @@ const MAX_RECORDS: usize = 1_000;
 
 /// Redis counts lifetimes in whole milliseconds, so a key can expire this much earlier.
 const ROUNDING_US: Micros = 1_000;
-
-/// What Redis answers to a command in a transaction, which it has not executed yet.
-const QUEUED: &str = "QUEUED";
 
 /// A read, or a request that can change keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -159,7 +156,7 @@ impl Chronicle {
                 id: number,
                 event: ProgramEvent::Printed(output),
                 ..
-            } => self.observe_output(system, id, *number, output),
+            } => self.observe_output(id, *number, output),
             _ => {}
         }
     }
@@ -221,17 +218,11 @@ impl Chronicle {
         }
     }
 
-    fn observe_output(
-        &mut self,
-        system: SystemKind,
-        id: EventId,
-        number: RequestId,
-        output: &Output,
-    ) {
+    fn observe_output(&mut self, id: EventId, number: RequestId, output: &Output) {
         let Some(outcome) = output.outcome else {
             return;
         };
-        if system == SystemKind::Redis && output.text == QUEUED {
+        if output.meaning == Meaning::Queued {
             // `MULTI` stands for all commands of its transaction.
             let command = self
                 .open(number)
@@ -251,7 +242,7 @@ impl Chronicle {
             return;
         }
         self.end(id, number, outcome, |intent| {
-            Some(commands::answer(system, intent, &output.text))
+            Some(commands::answer(intent, output))
         });
     }
 

@@ -16,7 +16,7 @@ use bytes::Bytes;
 
 use crate::{Run, Trace};
 use glassraft_base::etcd_api::{Request, RequestUnion};
-use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::promises::{Evidence, Promise, Verdict};
 use glassraft_world::{EventId, EventKind, SystemKind};
 
 use super::history::{ClientHistory, ClientOperation, EventTime, OperationOutcome};
@@ -102,10 +102,9 @@ pub fn explain(run: &Run, observer: &RunObserver) -> Option<Explanation> {
 
 impl Explanation {
     /// The events that the evidence names, and the one that broke the promise.
-    fn of_evidence(trace: &Trace, promise: Promise, at: EventTime, evidence: &str) -> Self {
-        let mut events: Vec<EventId> = events_in(evidence)
-            .filter(|event| *event < at.event)
-            .collect();
+    fn of_evidence(trace: &Trace, promise: Promise, at: EventTime, evidence: &Evidence) -> Self {
+        let mut events = evidence.events().to_vec();
+        events.retain(|event| *event < at.event);
         events.sort();
         events.dedup();
         events.truncate(MAX_MOMENTS - 1);
@@ -120,7 +119,7 @@ impl Explanation {
         });
         let broke = Moment {
             when: at,
-            what: What::Broke(without_events(evidence)),
+            what: What::Broke(evidence.without_events().to_owned()),
         };
         let moments: Vec<Moment> = named.chain([broke]).collect();
         Self {
@@ -131,26 +130,6 @@ impl Explanation {
             moments,
         }
     }
-}
-
-/// Evidence without the numbers of events, which a reader of the moments does not need.
-#[must_use]
-pub fn without_events(evidence: &str) -> String {
-    let mut parts = evidence.split(" (event ");
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| {
-        text + part.split_once(')').map_or("", |(_, rest)| rest)
-    })
-}
-
-/// The numbers of the events that evidence names, such as "(event 123)".
-fn events_in(evidence: &str) -> impl Iterator<Item = EventId> {
-    let named = evidence.split("event ").skip(1);
-    named.filter_map(|rest| {
-        let end = rest.find(|letter: char| !letter.is_ascii_digit());
-        let number = rest.get(..end.unwrap_or(rest.len()))?;
-        number.parse().ok().map(EventId)
-    })
 }
 
 /// The operations that have no order, each with the moment of its response.
@@ -351,37 +330,9 @@ fn first_broken(trace: &Trace, observer: &RunObserver) -> Option<Moment> {
         return None;
     };
     let at = trace.get(event)?.at;
-    // Only the claim before the colon is kept, because the other moments give the details. The claim can quote an entry that
-    // contains a colon, so the last colon before the details is taken where their wording is known.
-    let since = evidence.find(" had committed it (event ");
-    let end = match since {
-        Some(since) => evidence[..since].rfind(": "),
-        None => evidence.find(": "),
-    };
-    let claim = &evidence[..end.unwrap_or(evidence.len())];
+    // The other moments give the details.
     (promise != Promise::Linearizability).then(|| Moment {
         when: EventTime { event, at },
-        what: What::Broke(without_events(claim)),
+        what: What::Broke(evidence.claim().to_owned()),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn evidence_names_events() {
-        let events = |text| events_in(text).map(|event| event.0).collect::<Vec<u64>>();
-        assert_eq!(
-            events("n2 leads in term 3, which n1 led before (event 41)"),
-            [41]
-        );
-        assert_eq!(
-            events("entry 7 of n1 (event 8) and of n2 (event 120)"),
-            [8, 120]
-        );
-        assert!(events("no event is named").is_empty());
-        let evidence = "entry 7 of n1 (event 8) is not that of n2 (event 120)";
-        assert_eq!(without_events(evidence), "entry 7 of n1 is not that of n2");
-    }
 }

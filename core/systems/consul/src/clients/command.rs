@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::http::{Request, Response};
 use glassraft_base::NodeId;
-use glassraft_world::Outcome;
+use glassraft_world::{Meaning, Outcome, Output};
 
 use super::task::{CallResult, Purpose, Steps, Task, outcome};
 
@@ -21,6 +21,8 @@ pub(super) struct Command {
     pub(super) node: NodeId,
     request: Request,
     print: Print,
+    /// What the command tells its user with a response.
+    meaning: fn(&Response) -> Meaning,
     /// The exit status for an error that the command prints.
     status: fn(&str) -> i32,
     /// Whether an error only sets the exit status, and is not printed.
@@ -37,9 +39,14 @@ impl Command {
             node,
             request,
             print: Rc::new(print),
+            meaning: |_| Meaning::Other,
             status: |_| 1,
             hides_errors: false,
         }
+    }
+
+    pub(super) fn with_meaning(self, meaning: fn(&Response) -> Meaning) -> Self {
+        Self { meaning, ..self }
     }
 
     pub(super) fn with_status(self, status: fn(&str) -> i32, hides_errors: bool) -> Self {
@@ -70,6 +77,11 @@ impl Task for Command {
             outcome(&result)
         };
         let is_unsimulated = result.as_ref().is_ok_and(Response::is_unsimulated);
+        let meaning = match &result {
+            Ok(response) if outcome == Outcome::Done => (self.meaning)(response),
+            Ok(_) if outcome == Outcome::Unknown => Meaning::Doubt,
+            _ => Meaning::Other,
+        };
         let (text, status) = match (self.print)(&self.request, result) {
             Ok(text) => (text, 0),
             Err(text) => {
@@ -82,7 +94,7 @@ impl Task for Command {
                 (shown, status)
             }
         };
-        steps.print_response(text, outcome);
+        steps.print_response(Output::response(text, outcome).with_meaning(meaning));
         steps.exit(status);
     }
 }

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use crate::http::Request;
 use crate::state::base64_text;
 use glassraft_base::NodeId;
-use glassraft_world::Outcome;
+use glassraft_world::{Outcome, Output};
 
 use super::flags::Flags;
 use super::input::{Stop, resolve};
@@ -89,7 +89,7 @@ impl Task for Import {
                 let is_last = self.left.is_empty();
                 let text = format!("Imported: {key}");
                 if is_last {
-                    steps.print_response(text, Outcome::Done);
+                    steps.print_response(Output::response(text, Outcome::Done));
                 } else {
                     steps.print(text);
                 }
@@ -97,7 +97,7 @@ impl Task for Import {
             }
             Err(error) => {
                 let text = format!("Error! Failed writing data for key {key}: {error}");
-                steps.print_response(text, outcome);
+                steps.print_response(Output::response(text, outcome));
                 steps.exit(1);
             }
         }

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use crate::http::{KeyPair, Method, Request, indented, to_json};
+use crate::http::{KeyPair, Method, Request, Response, indented, to_json};
 use crate::state::base64_text;
-use glassraft_base::markers::CONSUL_SUCCESS;
 use glassraft_base::{Behaviour, Change, NodeId};
+use glassraft_world::Meaning;
 
 use super::command::{Command, Printed};
 use super::flags::Flags;
@@ -108,7 +108,19 @@ fn get(words: &[String], beside: NodeId, behaviour: Behaviour) -> Result<Command
         let between = if is_detailed { "\n\n" } else { "\n" };
         Ok(texts.collect::<Vec<_>>().join(between))
     };
-    Ok(Command::new(node, request, print))
+    let command = Command::new(node, request, print);
+    Ok(if names || tree {
+        command
+    } else {
+        command.with_meaning(value_in)
+    })
+}
+
+/// The value in the response to a read of one key.
+fn value_in(response: &Response) -> Meaning {
+    // The response for a missing key has no body.
+    let mut pairs: Vec<KeyPair> = read(&response.body).unwrap_or_default();
+    Meaning::Found(pairs.pop().map(|pair| pair.value))
 }
 
 /// The body of a response to a read; `None` if there is no such key.
@@ -207,14 +219,14 @@ fn put(words: &[String], beside: NodeId, input: Option<&str>) -> Result<Command,
         if response.body != "true" {
             Err(not_written(&key, cas.then_some(index), acquires))
         } else if acquires && !cas {
-            Ok(format!("{CONSUL_SUCCESS} Lock acquired on: {key}"))
+            Ok(format!("Success! Lock acquired on: {key}"))
         } else if releases && !cas {
-            Ok(format!("{CONSUL_SUCCESS} Lock released on: {key}"))
+            Ok(format!("Success! Lock released on: {key}"))
         } else {
-            Ok(format!("{CONSUL_SUCCESS} Data written to: {key}"))
+            Ok(format!("Success! Data written to: {key}"))
         }
     };
-    Ok(Command::new(node, request, print))
+    Ok(Command::new(node, request, print).with_meaning(|_| Meaning::Confirmation))
 }
 
 /// Why a put had no effect: its check-and-set index, or its lock.
@@ -264,12 +276,12 @@ fn delete(words: &[String], beside: NodeId) -> Result<Command, String> {
         if response.body != "true" {
             Err(format!("Error! Did not delete key {key}: CAS failed"))
         } else if tree {
-            Ok(format!("{CONSUL_SUCCESS} Deleted keys with prefix: {key}"))
+            Ok(format!("Success! Deleted keys with prefix: {key}"))
         } else {
-            Ok(format!("{CONSUL_SUCCESS} Deleted key: {key}"))
+            Ok(format!("Success! Deleted key: {key}"))
         }
     };
-    Ok(Command::new(node, request, print))
+    Ok(Command::new(node, request, print).with_meaning(|_| Meaning::Confirmation))
 }
 
 fn export(words: &[String], beside: NodeId) -> Result<Command, String> {

@@ -23,8 +23,8 @@ mod watch;
 mod workload;
 
 pub use curl::curl_refusal;
+pub(super) use parse::operation;
 pub use parse::refusal;
-pub(super) use parse::{operation, value};
 pub(crate) use run::{close_connections, on_response};
 pub(super) use state::{AgentRequest, ClientTimer, Process};
 pub(crate) use workload::{on_client_timer, start_operation};

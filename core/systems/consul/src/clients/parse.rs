@@ -110,9 +110,3 @@ pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
         _ => None,
     }
 }
-
-/// The value that a read has printed.
-pub(crate) fn value(text: &str) -> Option<String> {
-    let is_missing = text.is_empty() || text.starts_with("Error! No key exists at");
-    (!is_missing).then(|| text.to_owned())
-}

@@ -8,7 +8,8 @@ use crate::call::CallId;
 use crate::http::{Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{
-    Environment, EventId, Node, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
+    Environment, EventId, Node, Outcome, Output, ProgramEvent, ProgramHandler, ScheduledEvent,
+    World,
 };
 
 use super::input::Stop;
@@ -86,7 +87,7 @@ pub(super) fn launch(
     match ending {
         None => run(world, id, Task::start),
         Some((text, status)) => {
-            let step = Step::Print(text, Some(Outcome::Refused));
+            let step = Step::Print(Output::response(text, Outcome::Refused));
             carry_out(world, id, vec![step, Step::Exit(status)]);
         }
     }
@@ -113,7 +114,7 @@ fn carry_out(world: &mut World<Consul>, id: RequestId, steps: Vec<Step>) {
     for step in steps {
         match step {
             Step::Call(purpose, request) => call(world, id, purpose, request),
-            Step::Print(text, outcome) => print(&mut world.environment, id, text, outcome),
+            Step::Print(output) => print(&mut world.environment, id, output),
             Step::WakeAt(at) => {
                 let span_us = at.saturating_sub(world.environment.now);
                 continue_after(&mut world.environment, span_us, id);
@@ -193,14 +194,9 @@ fn report(environment: &mut Environment<Consul>, id: RequestId, event: ProgramEv
     }
 }
 
-pub(super) fn print(
-    environment: &mut Environment<Consul>,
-    id: RequestId,
-    text: String,
-    outcome: Option<Outcome>,
-) {
+pub(super) fn print(environment: &mut Environment<Consul>, id: RequestId, output: Output) {
     if let Some(program) = environment.programs.get(id) {
-        environment.emit_output(id, program.node, text, outcome);
+        environment.emit_output(id, program.node, output);
     }
 }
 

@@ -1,7 +1,7 @@
 //! A program whose command line needs the standard input.
 
 use glassraft_base::{Behaviour, NodeId};
-use glassraft_world::Outcome;
+use glassraft_world::{Outcome, Output};
 
 use super::input::Stop;
 use super::parse;
@@ -42,7 +42,7 @@ impl Reader {
                 self.task = Some(task);
             }
             Err(Stop::Ending(text, status)) => {
-                steps.print_response(text, Outcome::Refused);
+                steps.print_response(Output::response(text, Outcome::Refused));
                 steps.exit(status);
             }
             Err(Stop::NeedsInput) => steps.exit(1),

@@ -6,7 +6,7 @@ use crate::address;
 use crate::http::{Request, Response};
 use dyn_clone::DynClone;
 use glassraft_base::{Micros, NodeId};
-use glassraft_world::Outcome;
+use glassraft_world::{Outcome, Output};
 
 pub(super) trait Task: fmt::Debug + DynClone {
     fn start(&mut self, steps: &mut Steps);
@@ -63,8 +63,7 @@ pub(super) enum Broken {
 #[derive(Debug)]
 pub(super) enum Step {
     Call(Purpose, Request),
-    /// Prints a text. If the text is a response, the outcome says what the command has done.
-    Print(String, Option<Outcome>),
+    Print(Output),
     WakeAt(Micros),
     /// Waits for input.
     Prompt,
@@ -86,12 +85,12 @@ impl Steps {
     }
 
     pub(super) fn print(&mut self, text: impl Into<String>) {
-        self.list.push(Step::Print(text.into(), None));
+        self.list.push(Step::Print(Output::remark(text)));
     }
 
     /// Prints the response to a command.
-    pub(super) fn print_response(&mut self, text: impl Into<String>, outcome: Outcome) {
-        self.list.push(Step::Print(text.into(), Some(outcome)));
+    pub(super) fn print_response(&mut self, response: Output) {
+        self.list.push(Step::Print(response));
     }
 
     /// Waits for lines of input.

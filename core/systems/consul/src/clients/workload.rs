@@ -2,7 +2,7 @@
 
 use crate::Consul;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Node as _, Operation, Outcome, ScheduledEvent, World};
+use glassraft_world::{Node as _, Operation, Outcome, Output, ScheduledEvent, World};
 
 use super::run::{continue_program, end_program, launch, print};
 use super::state::ClientTimer;
@@ -58,7 +58,7 @@ fn server_in_turn(world: &World<Consul>, sequence: u64) -> NodeId {
 
 /// Ends a command that takes too long.
 fn give_up(world: &mut World<Consul>, id: RequestId) {
-    let text = "Error: timed out".to_owned();
-    print(&mut world.environment, id, text, Some(Outcome::Unknown));
+    let error = Output::response("Error: timed out", Outcome::Unknown);
+    print(&mut world.environment, id, error);
     end_program(&mut world.environment, id, 124);
 }

@@ -99,9 +99,9 @@ impl Server {
         }
         match body {
             Body::Raft(message, snapshot) => self.step(from, *message, snapshot, effects),
-            Body::Call { id, call } => {
+            Body::Call { id, program, call } => {
                 if self.calls.received.insert((id, from)) {
-                    self.call(Caller::Server(from, id), *call, effects);
+                    self.call(Caller::Server(from, id, program), *call, effects);
                 }
                 if self.calls.received.len() > MAX_CALLS {
                     self.calls.received.pop_first();
@@ -240,6 +240,7 @@ impl Server {
         let id = self.calls.sent;
         let body = Body::Call {
             id,
+            program: caller.program(),
             call: Box::new(call.clone()),
         };
         effects.send(to, body);
@@ -306,7 +307,7 @@ impl Server {
     ) {
         match caller {
             Caller::Client(call) => effects.respond(call, response),
-            Caller::Server(node, id) => {
+            Caller::Server(node, id, _) => {
                 if response.status == 500 {
                     response.body.insert_str(0, "rpc error making call: ");
                 }

@@ -15,13 +15,15 @@ use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role};
-use glassraft_world::raft_log::{Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot};
+use glassraft_world::raft_log::{
+    self, Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot,
+};
 use glassraft_world::{DurableState, NodeEvent, notes_of_outgoing};
 
 use super::election::HEARTBEAT_TIMEOUT_MS;
 use super::lease::Lease;
 use super::raft_node::RaftNode;
-use super::state::{Calls, Leadership, Reported, Server};
+use super::state::{Caller, Calls, Leadership, Reported, Server};
 
 /// The number of entries between two snapshots, and the number of entries that the log keeps although a snapshot covers them.
 const SNAPSHOT_ENTRIES: u64 = 16_384;
@@ -29,19 +31,13 @@ const TRAILING_ENTRIES: u64 = 10_240;
 
 /// An entry of the log, as events show it.
 fn shown(entry: &LogEntry) -> LogEntry {
-    if let Some(configuration) = configurations::decode(entry.data()) {
-        let text = configurations::encode(&configuration);
-        return LogEntry::command(entry.index(), entry.term(), text);
-    }
-    let command = Command::decode(entry.data());
-    let text = command
-        .as_ref()
-        .map_or_else(|| "noop".to_owned(), Command::to_string);
-    let shown = LogEntry::command(entry.index(), entry.term(), text);
-    match command {
-        Some(Command::Key(operation)) => shown.with_key(&operation.key),
-        _ => shown,
-    }
+    let command = match configurations::decode(entry.data()) {
+        Some(configuration) => configurations::shown(configuration),
+        None => {
+            Command::decode(entry.data()).map_or_else(raft_log::Command::no_op, |it| it.shown())
+        }
+    };
+    LogEntry::of_command(entry.index(), entry.term(), command)
 }
 
 /// Makes the library use a configuration, and reports it.
@@ -250,6 +246,12 @@ impl Server {
             self.configurations.append(&entries);
             if !entries.is_empty() {
                 let entries: Entries = entries.iter().map(shown).collect();
+                if let Some(leadership) = &self.leadership {
+                    for entry in &entries {
+                        let caller = leadership.writes.get(&entry.index());
+                        entry.note_client(caller.and_then(Caller::program));
+                    }
+                }
                 effects.event(NodeEvent::Appended { entries });
             }
             effects.write();

@@ -10,7 +10,7 @@ use crate::gossip::Membership;
 use crate::message::Body;
 use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
-use glassraft_base::{Behaviour, NodeId, Role};
+use glassraft_base::{Behaviour, NodeId, RequestId, Role};
 use glassraft_world::Deadlines;
 
 use super::lease::Lease;
@@ -116,8 +116,8 @@ pub(crate) enum ServerChange {
 pub(crate) enum Caller {
     /// A client of the node.
     Client(CallId),
-    /// Another server, with its number for the call.
-    Server(NodeId, u64),
+    /// Another server, with its number for the call, and the client program for which it calls.
+    Server(NodeId, u64, Option<RequestId>),
     /// The node's own agent, which writes a service to the catalog. A client may wait for that.
     Agent {
         service: String,
@@ -128,6 +128,18 @@ pub(crate) enum Caller {
     Reconciler(NodeId),
     /// The leader itself: it ends a session.
     SessionTimer,
+}
+
+impl Caller {
+    /// The client program on whose behalf the call is made.
+    pub(crate) fn program(&self) -> Option<RequestId> {
+        match self {
+            Self::Client(call) => Some(call.program),
+            Self::Server(.., program) => *program,
+            Self::Agent { client, .. } => client.map(|call| call.program),
+            Self::Reconciler(_) | Self::SessionTimer => None,
+        }
+    }
 }
 
 /// A call that waits for a leader.

@@ -1,11 +1,11 @@
 //! The entries of the Raft log.
 
-use glassraft_base::markers::REGISTER;
-use std::fmt;
+use crate::agent::CONSUL_SERVICE;
+use glassraft_world::raft_log::{self, Effect};
 
 use serde::{Deserialize, Serialize};
 
-use super::catalog::{Check, NodeEntry, Service};
+use super::catalog::{Check, NodeEntry, SERF_HEALTH, Service};
 use super::operation::KeyOperation;
 use super::session::Session;
 
@@ -44,31 +44,41 @@ impl Command {
     pub(crate) fn decode(data: &[u8]) -> Option<Self> {
         serde_json::from_slice(data).ok()
     }
+
+    /// The command as frames show it.
+    pub(crate) fn shown(&self) -> raft_log::Command {
+        let other = |words: &[&str]| raft_log::Command::new(Effect::Other, words);
+        match self {
+            Self::Key(operation) => operation.shown(),
+            Self::Transaction(operations) => {
+                let mut words = vec!["txn".to_owned()];
+                words.extend(operations.iter().map(|part| format!("[{}]", part.shown())));
+                raft_log::Command::new(Effect::Other, &words)
+            }
+            Self::CreateSession(session) => other(&["session", &session.id, "on", &session.node]),
+            Self::DestroySession(id) => other(&["end", "session", id]),
+            Self::Register(registration) => registration.shown(),
+            Self::Deregister { node, service } => other(&["deregister", node, service]),
+            Self::DeregisterNode(node) => other(&["deregister", node]),
+        }
+    }
 }
 
-/// The line that frames show of the entry.
-impl fmt::Display for Command {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Key(operation) => operation.fmt(f),
-            Self::Transaction(operations) => {
-                f.write_str("txn")?;
-                operations
-                    .iter()
-                    .try_for_each(|operation| write!(f, " [{operation}]"))
-            }
-            Self::CreateSession(session) => session.fmt(f),
-            Self::DestroySession(id) => write!(f, "end session {id}"),
-            Self::Register(registration) => {
-                write!(f, "{REGISTER} {}", registration.node.node)?;
-                if let Some(service) = &registration.service {
-                    write!(f, " {}", service.id)?;
-                }
-                let mut checks = registration.checks.iter();
-                checks.try_for_each(|check| write!(f, " {}={}", check.id, check.status.name()))
-            }
-            Self::Deregister { node, service } => write!(f, "deregister {node} {service}"),
-            Self::DeregisterNode(node) => write!(f, "deregister {node}"),
+impl Registration {
+    fn shown(&self) -> raft_log::Command {
+        let mut words = vec!["register".to_owned(), self.node.node.clone()];
+        words.extend(self.service.iter().map(|service| service.id.clone()));
+        for check in &self.checks {
+            words.push(format!("{}={}", check.id, check.status.name()));
         }
+        let is_of_server = self
+            .service
+            .as_ref()
+            .is_some_and(|service| service.id == CONSUL_SERVICE);
+        let effect = match self.checks.first() {
+            Some(check) if is_of_server && check.id == SERF_HEALTH => Effect::ServerHealth,
+            _ => Effect::Other,
+        };
+        raft_log::Command::new(effect, &words)
     }
 }

@@ -1,7 +1,6 @@
 //! Operations on keys, alone or in a transaction.
 
-use std::fmt;
-
+use glassraft_world::raft_log::{Command, Effect};
 use serde::{Deserialize, Serialize};
 
 /// What an operation does (`api/txn.go`, `KVOp`).
@@ -43,31 +42,31 @@ pub(crate) struct KeyOperation {
     pub(crate) session: String,
 }
 
-/// The line that frames show of the entry in the log.
-impl fmt::Display for KeyOperation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl KeyOperation {
+    /// The operation as frames show it.
+    pub(crate) fn shown(&self) -> Command {
         let Self {
-            verb,
             key,
             value,
-            index,
             session,
             ..
         } = self;
-        match verb {
-            Verb::Set => write!(f, "set {key} {value}"),
-            Verb::Cas => write!(f, "cas {index} {key} {value}"),
-            Verb::Lock => write!(f, "lock {key} {session}"),
-            Verb::Unlock => write!(f, "unlock {key} {session}"),
-            Verb::Get => write!(f, "get {key}"),
-            Verb::GetTree => write!(f, "get-tree {key}"),
-            Verb::CheckIndex => write!(f, "check-index {index} {key}"),
-            Verb::CheckSession => write!(f, "check-session {key} {session}"),
-            Verb::CheckNotExists => write!(f, "check-not-exists {key}"),
-            Verb::Delete => write!(f, "delete {key}"),
-            Verb::DeleteCas => write!(f, "delete-cas {index} {key}"),
-            Verb::DeleteTree => write!(f, "delete-tree {key}"),
-        }
+        let index = &self.index.to_string();
+        let (effect, words): (Effect, &[&str]) = match self.verb {
+            Verb::Set => (Effect::Write, &["set", key, value]),
+            Verb::Cas => (Effect::Other, &["cas", index, key, value]),
+            Verb::Lock => (Effect::Other, &["lock", key, session]),
+            Verb::Unlock => (Effect::Unlock, &["unlock", key, session]),
+            Verb::Get => (Effect::Other, &["get", key]),
+            Verb::GetTree => (Effect::Other, &["get-tree", key]),
+            Verb::CheckIndex => (Effect::Other, &["check-index", index, key]),
+            Verb::CheckSession => (Effect::Other, &["check-session", key, session]),
+            Verb::CheckNotExists => (Effect::Other, &["check-not-exists", key]),
+            Verb::Delete => (Effect::Deletion, &["delete", key]),
+            Verb::DeleteCas => (Effect::Other, &["delete-cas", index, key]),
+            Verb::DeleteTree => (Effect::Other, &["delete-tree", key]),
+        };
+        Command::new(effect, words)
     }
 }
 

@@ -1,7 +1,5 @@
 //! Sessions, by which clients hold locks.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 
 /// What happens to the locked keys of a session that ends.
@@ -46,12 +44,5 @@ impl Session {
     #[must_use]
     pub fn lock_delay_ms(&self) -> u64 {
         self.lock_delay / 1_000_000
-    }
-}
-
-/// The line that frames show of the entry in the log.
-impl fmt::Display for Session {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "session {} on {}", self.id, self.node)
     }
 }

@@ -16,6 +16,7 @@ mod balancer;
 mod connection;
 mod pending_requests;
 mod pings;
+mod proposals;
 mod requests;
 mod responses;
 mod state;

@@ -8,12 +8,14 @@ use glassraft_world::Dial;
 
 use super::connection::Endpoints;
 use super::pending_requests::{Caller, ClientRequests};
+use super::proposals::Proposals;
 use super::streams::ClientStreams;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Clients {
     pub(crate) requests: ClientRequests,
     pub(crate) streams: ClientStreams,
+    pub(crate) proposals: Proposals,
     /// The client of the request or stream that is being started.
     pub(crate) caller: Caller,
     /// The configuration for the user's next call.

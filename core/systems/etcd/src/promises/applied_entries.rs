@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, Version};
+use glassraft_world::promises::Evidence;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, RestoredState};
 
@@ -55,7 +56,7 @@ impl AppliedEntries {
         changes: &Changes,
         node: NodeId,
         at: EventId,
-    ) -> Option<String> {
+    ) -> Option<Evidence> {
         let applied = || NodeEntry {
             node,
             entry: entry.cloned(),
@@ -76,16 +77,19 @@ impl AppliedEntries {
             let second = applied();
             let first = first.describe("applied");
             let second = second.describe("applied");
-            return Some(format!("at index {index}, {first}, but {second}"));
+            let start = Evidence::from(format!("at index {index}, "));
+            return Some(start.then(first).then(", but ").then(second));
         }
         (known.changes != digest).then(|| {
             let first = &known.first;
             let second = applied();
             let first = first.describe("applied");
             let second = second.describe("applied");
-            format!(
-                "{second} at index {index}, but the catalog changed differently from when {first}"
-            )
+            second
+                .then(format!(
+                    " at index {index}, but the catalog changed differently from when "
+                ))
+                .then(first)
         })
     }
 
@@ -107,7 +111,7 @@ impl AppliedEntries {
     }
 
     /// Checks a snapshot that replaced the catalog of a node.
-    pub(super) fn restore(&mut self, restored: &RestoredState, node: NodeId) -> Option<String> {
+    pub(super) fn restore(&mut self, restored: &RestoredState, node: NodeId) -> Option<Evidence> {
         let index = restored.index;
         if index > self.entries.last() {
             // The entries covered by the snapshot are unknown.
@@ -122,11 +126,8 @@ impl AppliedEntries {
             let NodeEntry {
                 node: first, at, ..
             } = &entry.first;
-            format!(
-                "the snapshot that {node} installed at index {index} differs from {first}'s catalog at that \
-                 index (event {})",
-                at.0
-            )
+            Evidence::from(format!("the snapshot that {node} installed at index {index} differs from {first}'s catalog at that \
+                 index")).citing(*at)
         })
     }
 }

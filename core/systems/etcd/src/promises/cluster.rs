@@ -5,7 +5,7 @@
 
 use glassraft_base::etcd_api::{Changes, RestoreConfig};
 use glassraft_base::{MAX_NODES, Micros, NodeId, Role};
-use glassraft_world::promises::{FirstSeen, Promise, Reporter};
+use glassraft_world::promises::{Evidence, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::{Entries, LogEntry};
 use glassraft_world::{EventId, NodeEvent, RestoredState};
 
@@ -262,10 +262,13 @@ impl ClusterChecker {
         };
         let holders = [node_entry(node, own), node_entry(other_node, other_log)];
         let [one, other] = holders.map(|holder| holder.describe("has"));
-        let evidence = format!(
-            "{node} and {other_node} both have an entry from term {term} at index {index}, but at index \
-             {differ_at} {one}, whereas {other}"
+        let start = format!(
+            "{node} and {other_node} both have an entry from term {term} at index {index}, but at index {differ_at} "
         );
+        let evidence = Evidence::from(start)
+            .then(one)
+            .then(", whereas ")
+            .then(other);
         report.violation(Promise::LogMatching, evidence);
     }
 

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_world::EventId;
+use glassraft_world::promises::Evidence;
 
 use super::entry::EntryText;
 use super::log::ObservedLog;
@@ -65,7 +66,7 @@ impl CommittedLog {
         term: u64,
         log: &ObservedLog,
         index: u64,
-    ) -> Option<String> {
+    ) -> Option<Evidence> {
         // Entries up to here are not remembered in one of the logs, and count as equal.
         let base = log.base().max(self.log.base());
         let common = index.min(log.last());
@@ -82,13 +83,14 @@ impl CommittedLog {
             Some(instead) => EntryText(Some(instead)).to_string(),
             None => "nothing".to_owned(),
         };
-        Some(format!(
-            "{leader} is the leader of term {term} but lacks {} at index {missing}, which was committed in \
-             term {} ({}, event {}); it has {instead} there",
+        let start = format!(
+            "{leader} is the leader of term {term} but lacks {} at index {missing}, which was committed in term {} ({}",
             EntryText(self.log.entry(missing)),
             commit.term,
-            commit.node,
-            commit.at.0
-        ))
+            commit.node
+        );
+        let cited =
+            Evidence::from(start).with_citation(&format!(", event {}", commit.at.0), commit.at);
+        Some(cited.then(format!("); it has {instead} there")))
     }
 }

@@ -5,6 +5,7 @@ use std::fmt;
 use glassraft_base::etcd_api::Operation;
 use glassraft_base::{NodeId, text};
 use glassraft_world::EventId;
+use glassraft_world::promises::Evidence;
 use glassraft_world::raft_log::LogEntry;
 
 /// An entry at one node.
@@ -19,9 +20,9 @@ pub(super) struct NodeEntry {
 
 impl NodeEntry {
     /// Describes the node's entry with the verb `did`, for example "n1 has the empty entry of term 2 (event 7)".
-    pub(super) fn describe(&self, did: &str) -> String {
+    pub(super) fn describe(&self, did: &str) -> Evidence {
         let entry = EntryText(self.entry.as_ref());
-        format!("{} {did} {entry} (event {})", self.node, self.at.0)
+        Evidence::from(format!("{} {did} {entry}", self.node)).citing(self.at)
     }
 }
 

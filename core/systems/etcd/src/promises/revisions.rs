@@ -7,7 +7,7 @@ use bytes::Bytes;
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, HashKvResponse, KeyValue, Request, Response, Version};
 use glassraft_world::EventId;
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{Evidence, Promise, Reporter};
 
 use super::digest;
 
@@ -105,10 +105,11 @@ impl RevisionLog {
         let digest = digest::changes(changes.iter().map(|change| &**change));
         match self.get(revision) {
             Some(known) if known.digest != digest => {
-                let evidence = format!(
-                    "revision {revision} contains different changes on {node} and {} (event {})",
-                    known.node, known.at.0
-                );
+                let evidence = Evidence::from(format!(
+                    "revision {revision} contains different changes on {node} and {}",
+                    known.node
+                ))
+                .citing(known.at);
                 report.violation(Promise::SameRevisions, evidence);
             }
             None if revision > self.last() => self.add(
@@ -234,9 +235,10 @@ impl AcknowledgedPut {
     }
 }
 
-pub(super) fn write_lost(revision: i64, acknowledged_at: EventId, node: NodeId) -> String {
-    let event = acknowledged_at.0;
-    format!("revision {revision} was acknowledged (event {event}), but {node} has lost it")
+pub(super) fn write_lost(revision: i64, acknowledged_at: EventId, node: NodeId) -> Evidence {
+    Evidence::from(format!("revision {revision} was acknowledged"))
+        .citing(acknowledged_at)
+        .then(format!(", but {node} has lost it"))
 }
 
 fn size(changes: &Changes) -> usize {

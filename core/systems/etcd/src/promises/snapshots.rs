@@ -5,7 +5,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_world::EventId;
-use glassraft_world::promises::FirstSeen;
+use glassraft_world::promises::{Evidence, FirstSeen};
 
 use super::committed_log::Commit;
 use super::log::ObservedLog;
@@ -27,17 +27,14 @@ impl SnapshotChecker {
         term: u64,
         node: NodeId,
         at: EventId,
-    ) -> Option<String> {
+    ) -> Option<Evidence> {
         let (first, first_at) = self.terms.other(&index, &term, node, at)?;
-        Some(format!(
-            "at index {index}, the state machine of {node} has an entry from term {term}, but that of {first} had \
-             one from another term (event {})",
-            first_at.0
-        ))
+        Some(Evidence::from(format!("at index {index}, the state machine of {node} has an entry from term {term}, but that of {first} had \
+             one from another term")).citing(first_at))
     }
 
     /// Records and checks a snapshot that a node has restored, and whose entries it therefore considers committed.
-    pub(super) fn restore(&mut self, index: u64, term: u64, commit: Commit) -> Option<String> {
+    pub(super) fn restore(&mut self, index: u64, term: u64, commit: Commit) -> Option<Evidence> {
         if self.longest.is_none_or(|(longest, ..)| index > longest) {
             self.longest = Some((index, term, commit));
         }
@@ -50,18 +47,16 @@ impl SnapshotChecker {
         leader: NodeId,
         term: u64,
         log: &ObservedLog,
-    ) -> Option<String> {
+    ) -> Option<Evidence> {
         let (index, last_term, commit) = self.longest?;
         let has_entry = index <= log.base()
             || log
                 .entry(index)
                 .is_some_and(|entry| entry.term() == last_term);
         (commit.term < term && !has_entry).then(|| {
-            format!(
-                "{leader} is the leader of term {term} but lacks the entry from term {last_term} at index {index}, \
-                 which is in the snapshot of {} (event {})",
-                commit.node, commit.at.0
-            )
+            Evidence::from(format!("{leader} is the leader of term {term} but lacks the entry from term {last_term} at index {index}, \
+                 which is in the snapshot of {}",
+                commit.node)).citing(commit.at)
         })
     }
 }

@@ -1,7 +1,7 @@
 //! The terms and votes that a node has told others.
 
 use glassraft_base::NodeId;
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{Evidence, Promise, Reporter};
 use glassraft_world::{EventId, MessageKind, Packet};
 
 /// What a node has told others of its hard state. A crash must not change it.
@@ -43,11 +43,7 @@ impl ToldVote {
         };
         let (first, first_at) = *self.vote.get_or_insert((candidate, report.event));
         if first != candidate {
-            let evidence = format!(
-                "{node} voted for {candidate} in term {term}, although it had already voted for {first} \
-                 (event {})",
-                first_at.0
-            );
+            let evidence = Evidence::from(format!("{node} voted for {candidate} in term {term}, although it had already voted for {first}")).citing(first_at);
             report.violation(Promise::PersistentVote, evidence);
         }
     }

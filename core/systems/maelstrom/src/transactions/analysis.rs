@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use glassraft_world::promises::Evidence;
 use glassraft_world::{ConsistencyModel, Outcome};
 
 use super::history::{Access, Transaction};
@@ -104,7 +105,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// A transaction as the evidence names it.
-    pub(super) fn name(&self, place: usize) -> String {
+    pub(super) fn name(&self, place: usize) -> Evidence {
         self.all[place].name()
     }
 

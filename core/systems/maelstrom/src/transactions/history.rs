@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use glassraft_base::NodeId;
+use glassraft_world::promises::Evidence;
 use glassraft_world::{EventId, Outcome};
 
 /// One read or write. Keys and values are whole numbers, as in Maelstrom.
@@ -93,9 +94,9 @@ impl Transaction {
     }
 
     /// The transaction as the evidence names it.
-    pub(super) fn name(&self) -> String {
-        let event = self.ended.unwrap_or(self.began).0;
-        format!("[{}] at {} (event {event})", self.text(), self.node)
+    pub(super) fn name(&self) -> Evidence {
+        let event = self.ended.unwrap_or(self.began);
+        Evidence::from(format!("[{}] at {}", self.text(), self.node)).citing(event)
     }
 
     /// The transaction's steps as they are typed, with what it has read: `r 1 = 3, w 2 4`.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::operations::{Answer, Asked};
 use glassraft_base::NodeId;
-use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::promises::{Evidence, Promise, Reporter};
 use glassraft_world::{ConsistencyModel, EventId, Exercise, Outcome, Workload};
 
 use super::analysis::Analysis;
@@ -155,10 +155,9 @@ impl Transactions {
                 self.succeeded += 1;
                 self.has_anomaly = true;
                 let node = asked.node;
-                let event = asked.event.0;
-                let evidence = format!(
-                    "{node} replied to a transaction (event {event}) with operations {mistake}"
-                );
+                let evidence = Evidence::from(format!("{node} replied to a transaction"))
+                    .citing(asked.event)
+                    .then(format!(" with operations {mistake}"));
                 return reporter.violation(Promise::Isolation, evidence);
             }
             None => transaction.outcome = answer.outcome,
@@ -189,10 +188,11 @@ impl Transactions {
         let evidence = analysis.bad_read().or_else(|| {
             let (name, links) = match anomaly(&analysis, &mut self.left_out)? {
                 Anomaly::Cycle(name, links) => (name, links),
-                Anomaly::NoOrder(involved) => return Some(no_order(&involved)),
+                Anomaly::NoOrder(involved) => return Some(no_order(&involved).into()),
             };
-            let steps: Vec<String> = links.iter().map(|link| step(&analysis, *link)).collect();
-            let evidence = format!("{name}, a cycle: {}", steps.join("; "));
+            let steps = links.iter().map(|link| step(&analysis, *link));
+            let cycle = steps.reduce(|earlier, next| earlier.then("; ").then(next))?;
+            let evidence = Evidence::from(format!("{name}, a cycle")).with_details(cycle);
             let members = links.iter().map(|link| {
                 let first = &self.all[link.from];
                 (
@@ -302,7 +302,7 @@ fn worst_cycle(all: &[Link], model: ConsistencyModel) -> Option<(&'static str, V
 }
 
 /// A transaction of a cycle, and why it precedes the next one.
-fn step(analysis: &Analysis<'_>, link: Link) -> String {
+fn step(analysis: &Analysis<'_>, link: Link) -> Evidence {
     let why = match link.why {
         Dependency::WriteWrite { key, first, second } => {
             format!("writes {first} to key {key} before the next writes {second}")
@@ -315,5 +315,5 @@ fn step(analysis: &Analysis<'_>, link: Link) -> String {
         }
         Dependency::Time => "ends before the next begins".to_owned(),
     };
-    format!("{} {why}", analysis.name(link.from))
+    analysis.name(link.from).then(format!(" {why}"))
 }

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_world::ConsistencyModel::{ReadCommitted, SnapshotIsolation};
 use glassraft_world::Outcome;
+use glassraft_world::promises::Evidence;
 
 use super::analysis::{Analysis, Key, Read};
 use super::history::{Access, version};
 
 impl Analysis<'_> {
     /// The first forbidden anomaly that one or two reads reveal.
-    pub(super) fn bad_read(&self) -> Option<String> {
+    pub(super) fn bad_read(&self) -> Option<Evidence> {
         let impossible = self.keys.iter().find_map(|(number, key)| {
             key.reads
                 .iter()
@@ -36,9 +37,13 @@ impl Analysis<'_> {
         })
     }
 
+    /// The beginning of the evidence of an anomaly: its name, and the transaction that shows it.
+    fn blame(&self, anomaly: &str, place: usize) -> Evidence {
+        Evidence::from(format!("{anomaly}: ")).then(self.name(place))
+    }
+
     /// Describes the anomaly if no consistency model allows this read.
-    fn impossible(&self, number: i64, key: &Key<'_>, read: &Read<'_>) -> Option<String> {
-        let reader = || self.name(read.reader);
+    fn impossible(&self, number: i64, key: &Key<'_>, read: &Read<'_>) -> Option<Evidence> {
         let had_begun = |writer: usize| {
             key.is_unclear || Some(self.all[writer].began) < self.all[read.reader].ended
         };
@@ -46,10 +51,9 @@ impl Analysis<'_> {
             key.writer(value).is_some_and(had_begun) || self.inherited.contains(&(number, value))
         };
         if let Some(value) = read.values.iter().find(|value| !was_written(**value)) {
-            return Some(format!(
-                "garbage-read: {} reads {value} from key {number}, although no transaction had written it",
-                reader()
-            ));
+            return Some(self.blame("garbage-read", read.reader).then(format!(
+                " reads {value} from key {number}, although no transaction had written it"
+            )));
         }
         if key.is_unclear || read.values.is_empty() {
             return None;
@@ -60,62 +64,56 @@ impl Analysis<'_> {
             } else {
                 ("number", "list")
             };
-            return Some(format!(
-                "garbage-read: {} reads a {found} from key {number}, which holds a {held}",
-                reader()
-            ));
+            return Some(self.blame("garbage-read", read.reader).then(format!(
+                " reads a {found} from key {number}, which holds a {held}"
+            )));
         }
         (BTreeSet::from_iter(read.values).len() < read.values.len()).then(|| {
-            format!(
-                "duplicate-elements: {} reads the same value twice from key {number}",
-                reader()
-            )
+            self.blame("duplicate-elements", read.reader)
+                .then(format!(" reads the same value twice from key {number}"))
         })
     }
 
     /// A read of a value that was not committed.
-    fn dirty(&self, number: i64, key: &Key<'_>, read: &Read<'_>) -> Option<String> {
-        let reads =
-            |value: i64| format!("{} reads {value} from key {number}", self.name(read.reader));
+    fn dirty(&self, number: i64, key: &Key<'_>, read: &Read<'_>) -> Option<Evidence> {
+        let reads = |anomaly: &str, value: i64| {
+            self.blame(anomaly, read.reader)
+                .then(format!(" reads {value} from key {number}"))
+        };
         for value in read.values {
             let Some(&(writer, step)) = key.writers.get(value) else {
                 continue;
             };
             if self.all[writer].outcome == Outcome::Refused {
-                return Some(format!(
-                    "G1a: {}, written by {}, which was aborted",
-                    reads(*value),
-                    self.name(writer)
-                ));
+                let written = reads("G1a", *value).then(", written by ");
+                return Some(written.then(self.name(writer)).then(", which was aborted"));
             }
             if writer == read.reader && step > read.step {
-                return Some(format!("future-read: {} before writing it", reads(*value)));
+                return Some(reads("future-read", *value).then(" before writing it"));
             }
         }
         let last = *read.foreign?.last()?;
         let writer = key.writer(last)?;
         (self.all[writer].final_write(number) != Some(last)).then(|| {
-            format!(
-                "G1b: {}, an intermediate value written by {}",
-                reads(last),
-                self.name(writer)
-            )
+            reads("G1b", last)
+                .then(", an intermediate value written by ")
+                .then(self.name(writer))
         })
     }
 
     /// A read of a list that disagrees with another read, or with the order of one transaction's appends.
-    fn incompatible(&self, number: i64, key: &Key<'_>) -> Option<String> {
+    fn incompatible(&self, number: i64, key: &Key<'_>) -> Option<Evidence> {
         let longest = key.longest_read().filter(|read| read.is_list)?;
         if let Some(read) = key
             .reads
             .iter()
             .find(|read| !longest.values.starts_with(read.values))
         {
-            let one = self.name(read.reader);
-            let other = self.name(longest.reader);
-            return Some(format!(
-                "incompatible-order: {one} and {other} read lists from key {number} of which neither begins with the other"
-            ));
+            let one = self.blame("incompatible-order", read.reader);
+            let both = one.then(" and ").then(self.name(longest.reader));
+            return Some(both.then(format!(
+                " read lists from key {number} of which neither begins with the other"
+            )));
         }
         let mut seen = BTreeSet::new();
         longest.values.iter().find_map(|value| {
@@ -123,36 +121,37 @@ impl Analysis<'_> {
             let (writer, step) = *key.writers.get(value)?;
             let earlier = self.all[writer].writes_before(step, number).next()?;
             (!seen.contains(&earlier)).then(|| {
-                format!(
-                    "incompatible-order: {} reads {value} from key {number} without {earlier} before it, although {} \
-                     appended them in that order",
-                    self.name(longest.reader),
-                    self.name(writer)
-                )
+                self.blame("incompatible-order", longest.reader)
+                    .then(format!(
+                        " reads {value} from key {number} without {earlier} before it, although "
+                    ))
+                    .then(self.name(writer))
+                    .then(" appended them in that order")
             })
         })
     }
 
     /// Two transactions that build on the same version of a key.
-    fn lost_update(&self, number: i64, key: &Key<'_>) -> Option<String> {
+    fn lost_update(&self, number: i64, key: &Key<'_>) -> Option<Evidence> {
         let mut updates = BTreeMap::new();
         key.reads.iter().find_map(|read| {
             self.all[read.reader].final_write(number)?;
             let values = read.foreign?;
             let first = *updates.entry(values).or_insert(read.reader);
             (first != read.reader).then(|| {
-                format!(
-                    "lost-update: {} and {} both find {} in key {number} and both write to it",
-                    self.name(first),
-                    self.name(read.reader),
-                    version(values, key.is_list)
-                )
+                let found = version(values, key.is_list);
+                self.blame("lost-update", first)
+                    .then(" and ")
+                    .then(self.name(read.reader))
+                    .then(format!(
+                        " both find {found} in key {number} and both write to it"
+                    ))
             })
         })
     }
 
     /// A read that contradicts an earlier step of its own transaction.
-    fn internal(&self, place: usize) -> Option<String> {
+    fn internal(&self, place: usize) -> Option<Evidence> {
         let transaction = &self.all[place];
         transaction.ended?;
         // What each key ends with, and whether that is all of it.
@@ -169,10 +168,9 @@ impl Analysis<'_> {
                     *is_whole = true;
                 }
                 Access::Read(key, ..) => {
-                    return Some(format!(
-                        "internal: {} contradicts its own earlier operations on key {key}",
-                        self.name(place)
-                    ));
+                    return Some(self.blame("internal", place).then(format!(
+                        " contradicts its own earlier operations on key {key}"
+                    )));
                 }
             }
         }

@@ -8,7 +8,9 @@ use crate::INFO;
 use crate::Redis;
 use crate::reply::Reply;
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::{Environment, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World};
+use glassraft_world::{
+    Environment, Outcome, Output, ProgramEvent, ProgramHandler, ScheduledEvent, World,
+};
 
 use super::help;
 use super::options::{Options, Task, refused};
@@ -46,7 +48,7 @@ impl ProgramHandler<Redis> for Cli {
                 return;
             }
             Ok(Task::Print(text)) => {
-                environment.emit_output(id, node, text, Some(Outcome::Done));
+                environment.emit_output(id, node, Output::response(text, Outcome::Done));
                 environment.emit_program(id, node, ProgramEvent::Ended(0));
                 return;
             }
@@ -125,7 +127,8 @@ fn run_line(world: &mut World<Redis>, id: RequestId, words: &[String]) {
         Some("quit" | "exit") => Cli::end(world, id, 0),
         Some("help" | "?") => {
             let environment = &mut world.environment;
-            end_command(environment, id, help::commands(), Outcome::Done, false);
+            let help = Output::response(help::commands(), Outcome::Done);
+            end_command(environment, id, help, false);
         }
         Some(_) => send_line(world, id, words),
     }
@@ -150,13 +153,8 @@ fn send_line(world: &mut World<Redis>, id: RequestId, words: &[String]) {
         .map(|word| Bytes::copy_from_slice(word.as_bytes()));
     let command = ToNode::Command(id, process, command.collect());
     if !world.members[node.index()].runs(process) || !world.send_input(node, command) {
-        end_command(
-            &mut world.environment,
-            id,
-            refused(&address),
-            Outcome::Refused,
-            true,
-        );
+        let refusal = Output::response(refused(&address), Outcome::Refused);
+        end_command(&mut world.environment, id, refusal, true);
     }
 }
 
@@ -172,8 +170,7 @@ pub(super) fn disconnect(world: &mut World<Redis>, id: RequestId) {
 fn end_command(
     environment: &mut Environment<Redis>,
     id: RequestId,
-    text: String,
-    outcome: Outcome,
+    response: Output,
     is_error: bool,
 ) {
     let Some(program) = environment.programs.get_mut(id) else {
@@ -184,7 +181,7 @@ fn end_command(
     cli.waits_for = None;
     let is_single = !cli.options.command.is_empty();
     let has_typed = !cli.typed.is_empty();
-    environment.emit_output(id, node, text, Some(outcome));
+    environment.emit_output(id, node, response);
     if !is_single {
         prompt(environment, id, !is_error);
         if has_typed {
@@ -236,7 +233,7 @@ fn on_reply(environment: &mut Environment<Redis>, id: RequestId, reply: &Reply) 
         if is_first {
             text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");
         }
-        environment.emit_output(id, node, text, None);
+        environment.emit_output(id, node, Output::remark(text));
         return;
     }
     let passed = now - sent_at;
@@ -249,13 +246,10 @@ fn on_reply(environment: &mut Environment<Redis>, id: RequestId, reply: &Reply) 
         ("exec" | "discard", _) => cli.is_in_transaction = false,
         _ => {}
     }
-    let outcome = match reply {
-        Reply::Error(_) => Outcome::Refused,
-        _ => Outcome::Done,
-    };
+    let response = reply.printed_as(text);
     let is_single = !cli.options.command.is_empty();
-    let fails = is_single && cli.options.fails_on_errors && outcome == Outcome::Refused;
-    end_command(environment, id, text, outcome, fails);
+    let fails = is_single && cli.options.fails_on_errors && response.is_failure();
+    end_command(environment, id, response, fails);
 }
 
 /// Prints a message that the client has subscribed to.
@@ -269,7 +263,7 @@ fn on_message(environment: &mut Environment<Redis>, id: RequestId, message: &Rep
     if !std::mem::replace(&mut cli.is_subscribed, true) {
         text.insert_str(0, "Reading messages... (press Ctrl-C to quit)\n");
     }
-    environment.emit_output(id, node, text, None);
+    environment.emit_output(id, node, Output::remark(text));
 }
 
 /// Ends the command that waits for a reply of a server that has closed the connection.
@@ -279,11 +273,16 @@ fn on_closed(environment: &mut Environment<Redis>, id: RequestId) {
     };
     match &program.state.waits_for {
         Some((command, _)) if command == "shutdown" => {
-            end_command(environment, id, String::new(), Outcome::Done, false);
+            end_command(environment, id, Output::response("", Outcome::Done), false);
         }
         Some(_) => {
             let text = "Error: Server closed the connection".to_owned();
-            end_command(environment, id, text, Outcome::Unknown, true);
+            end_command(
+                environment,
+                id,
+                Output::response(text, Outcome::Unknown),
+                true,
+            );
         }
         // The reply came first, while the process was paused.
         None => {}

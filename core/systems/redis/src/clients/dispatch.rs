@@ -8,7 +8,7 @@ use glassraft_world::{Environment, World};
 
 use super::cli::{disconnect, read_typed};
 use super::state::{ClientTimer, Heard};
-use super::workload::{disconnect_workers, end_worker_command, on_worker_reply, send_command};
+use super::workload::{disconnect_workers, give_up_worker_command, on_worker_reply, send_command};
 
 pub(crate) fn on_client_timer(world: &mut World<Redis>, timer: ClientTimer) {
     match timer {
@@ -20,7 +20,7 @@ pub(crate) fn on_client_timer(world: &mut World<Redis>, timer: ClientTimer) {
             if worker.is_some_and(|worker| worker.commands == command && worker.command.is_some()) {
                 disconnect(world, id);
                 let text = "Error: timed out".to_owned();
-                end_worker_command(&mut world.environment, id, text, None);
+                give_up_worker_command(&mut world.environment, id, text);
             }
         }
     }

@@ -13,7 +13,7 @@ mod state;
 mod workload;
 
 pub(crate) use dispatch::{close_connections, on_client_timer, pass_on_reply};
-pub(super) use options::{operation, value};
+pub(super) use options::operation;
 pub(super) use split::split_line;
 pub(super) use state::{Cli, ClientTimer, Clients, Heard, ToNode};
 pub(crate) use workload::start_operation;

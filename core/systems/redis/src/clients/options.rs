@@ -6,7 +6,6 @@ use glassraft_base::NodeId;
 use glassraft_world::KeyAccess;
 
 use super::help;
-use super::split::split_line;
 
 /// What a command line asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,14 +118,5 @@ pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
         ("get", [key]) => Some(KeyAccess::Read(key.clone())),
         ("set", [key, value]) => Some(KeyAccess::Write(key.clone(), value.clone())),
         (_, arguments) => write_access(&name, arguments),
-    }
-}
-
-/// The value that `redis-cli` has printed: in quotes on a terminal, and as it is with `--raw`.
-pub(crate) fn value(text: &str) -> Option<String> {
-    match text {
-        "(nil)" | "" => None,
-        _ if text.starts_with('"') => split_line(text).ok()?.pop(),
-        _ => Some(text.to_owned()),
     }
 }

@@ -7,7 +7,9 @@ use crate::address::Process;
 use crate::reply::Reply;
 use glassraft_base::markers::WORKER;
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::{Environment, Operation, Outcome, ProgramEvent, ScheduledEvent, World};
+use glassraft_world::{
+    Environment, Operation, Outcome, Output, ProgramEvent, ScheduledEvent, World,
+};
 
 use super::state::{ClientTimer, ToNode, Worker};
 
@@ -108,33 +110,33 @@ pub(super) fn on_worker_reply(environment: &mut Environment<Redis>, id: RequestI
         retry(environment, id);
         return;
     }
-    let outcome = match reply {
-        Reply::Error(_) => Outcome::Refused,
-        _ => Outcome::Done,
-    };
-    end_worker_command(environment, id, reply.for_terminal(), Some(outcome));
+    end_worker_command(environment, id, reply.printed_as(reply.for_terminal()));
 }
 
-/// Ends a client's command. Without an outcome, the command may take effect if it was sent.
-pub(super) fn end_worker_command(
+/// Ends a client's command with an error, and without a reply. The command may take effect if it was sent.
+pub(super) fn give_up_worker_command(
     environment: &mut Environment<Redis>,
     id: RequestId,
-    text: String,
-    outcome: Option<Outcome>,
+    error: String,
 ) {
-    let Some(worker) = environment.clients.workers.get_mut(&id) else {
-        return;
-    };
-    let was_sent = worker.sent_to.take().is_some();
-    worker.command = None;
-    let number = worker.number;
-    let outcome = outcome.unwrap_or(if was_sent {
+    let worker = environment.clients.workers.get(&id);
+    let outcome = if worker.is_some_and(|it| it.sent_to.is_some()) {
         Outcome::Unknown
     } else {
         Outcome::Refused
-    });
+    };
+    end_worker_command(environment, id, Output::response(error, outcome));
+}
+
+fn end_worker_command(environment: &mut Environment<Redis>, id: RequestId, response: Output) {
+    let Some(worker) = environment.clients.workers.get_mut(&id) else {
+        return;
+    };
+    worker.sent_to = None;
+    worker.command = None;
+    let number = worker.number;
     let beside = NodeId::new(1).expect("numbers start at 1");
-    environment.emit_output(id, beside, text, Some(outcome));
+    environment.emit_output(id, beside, response);
     let answered = environment.cause.unwrap_or(glassraft_world::EventId(0));
     environment.end_operation(number, answered);
 }
@@ -148,6 +150,6 @@ pub(super) fn disconnect_workers(environment: &mut Environment<Redis>, node: Nod
         .collect();
     for id in waiting {
         let text = "Error: Server closed the connection".to_owned();
-        end_worker_command(environment, id, text, None);
+        give_up_worker_command(environment, id, text);
     }
 }

@@ -9,7 +9,7 @@ use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, Message};
 use glassraft_base::{Behaviour, Change, NodeId, RequestId, Role};
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{Command, Effect, LogEntry};
 use glassraft_world::{Milestone, NodeEvent};
 
 use super::config::Config;
@@ -172,8 +172,13 @@ impl Server {
         });
     }
 
-    /// Adds a write to the log that frames show.
-    pub(super) fn report_write(&mut self, command: &[Bytes], effects: &mut Effects) {
+    /// Adds a write to the log that frames show. `client` is the program that has asked this server for it.
+    pub(super) fn report_write(
+        &mut self,
+        command: &[Bytes],
+        client: Option<RequestId>,
+        effects: &mut Effects,
+    ) {
         self.writes += 1;
         self.unsaved_writes += 1;
         self.data_version += 1;
@@ -181,8 +186,13 @@ impl Server {
             .iter()
             .map(|word| String::from_utf8_lossy(word))
             .collect();
-        let entry = LogEntry::command(self.writes, self.epoch, words.join(" "))
-            .with_key(words.get(1).map_or("", |key| key));
+        let effect = match words[0].to_uppercase().as_str() {
+            "SET" => Effect::Write,
+            "DEL" => Effect::Deletion,
+            _ => Effect::Other,
+        };
+        let entry = LogEntry::of_command(self.writes, self.epoch, Command::new(effect, &words));
+        entry.note_client(client);
         self.data.note_write(self.writes, &command[1..]);
         effects.event(NodeEvent::Appended {
             entries: [entry].into_iter().collect(),
@@ -238,7 +248,7 @@ impl Server {
         for key in self.data.expired(now_ms) {
             self.data.delete(&key);
             self.notify("expired", &key, effects);
-            self.record(vec![Bytes::from_static(b"DEL"), key], effects);
+            self.record(vec![Bytes::from_static(b"DEL"), key], None, effects);
         }
     }
 

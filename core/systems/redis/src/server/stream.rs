@@ -6,7 +6,7 @@ use crate::address::{self, Process};
 use crate::data::Keyspace;
 use crate::effects::Effects;
 use crate::message::Body;
-use glassraft_base::{Change, NodeId};
+use glassraft_base::{Change, NodeId, RequestId};
 use glassraft_world::{Milestone, NodeEvent};
 
 use super::replication::{Link, OWN_PARAMETERS, Primary};
@@ -14,8 +14,13 @@ use super::state::Server;
 
 impl Server {
     /// Records a write of this primary: in the stream, and for frames.
-    pub(super) fn record(&mut self, command: Vec<Bytes>, effects: &mut Effects) {
-        self.report_write(&command, effects);
+    pub(super) fn record(
+        &mut self,
+        command: Vec<Bytes>,
+        client: Option<RequestId>,
+        effects: &mut Effects,
+    ) {
+        self.report_write(&command, client, effects);
         self.feed(command);
     }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::ZooKeeper;
 use crate::request::{ErrorCode, Read, Request, Response, Write};
 use glassraft_base::{Change, RequestId};
-use glassraft_world::{Environment, Outcome, ProgramEvent, World};
+use glassraft_world::{Environment, Meaning, Outcome, Output, ProgramEvent, World};
 
 use super::arguments::Mistake;
 use super::command_table::COMMANDS;
@@ -49,27 +49,33 @@ fn run_line(world: &mut World<ZooKeeper>, id: RequestId, words: &Rc<[String]>) {
         end_line(
             environment,
             id,
-            "Not connected".to_owned(),
-            Outcome::Refused,
+            Output::response("Not connected", Outcome::Refused),
         );
         return;
     }
     let renewed = renewed(words);
     let line = match &renewed {
         Some((line, notice)) => {
-            environment.emit_output(id, node, notice.clone(), None);
+            environment.emit_output(id, node, Output::remark(notice.clone()));
             line
         }
         None => &words[..],
     };
     match parse(line) {
         Ok(step) => do_step(world, id, step),
-        Err(Mistake::Refused(text)) => end_line(environment, id, text, Outcome::Refused),
+        Err(Mistake::Refused(text)) => {
+            end_line(environment, id, Output::response(text, Outcome::Refused));
+        }
         Err(Mistake::Unknown(text)) => {
-            end_line_with(environment, id, text, Outcome::Refused, UNKNOWN_COMMAND);
+            end_line_with(
+                environment,
+                id,
+                Output::response(text, Outcome::Refused),
+                UNKNOWN_COMMAND,
+            );
         }
         Err(Mistake::Crash(text)) => {
-            environment.emit_output(id, node, text, Some(Outcome::Refused));
+            environment.emit_output(id, node, Output::response(text, Outcome::Refused));
             leave(environment, id, 1);
         }
     }
@@ -90,7 +96,7 @@ fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
             if matches!(then, Then::Connect(..)) && reports_connect {
                 // The end of the line is otherwise reported along with the end of the old session.
                 let node = client.node;
-                environment.emit_output(id, node, String::new(), Some(Outcome::Done));
+                environment.emit_output(id, node, Output::response(String::new(), Outcome::Done));
             }
             go_on(environment, id, &then);
             return;
@@ -121,7 +127,7 @@ fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
                 Some(_) => "No redoing redos",
                 None => "Command index out of range",
             };
-            end_line(environment, id, problem.to_owned(), Outcome::Refused);
+            end_line(environment, id, Output::response(problem, Outcome::Refused));
             return;
         }
         Step::History => {
@@ -143,7 +149,7 @@ fn do_step(world: &mut World<ZooKeeper>, id: RequestId, step: Step) {
         }
         Step::Say(text) => text,
     };
-    end_line(environment, id, text, Outcome::Done);
+    end_line(environment, id, Output::response(text, Outcome::Done));
 }
 
 /// Whether a command does nothing without a session.
@@ -188,12 +194,11 @@ pub(super) fn end_command(
             } else {
                 ""
             };
-            return end_line_with(environment, id, text.to_owned(), outcome, 0);
+            return end_line_with(environment, id, Output::response(text, outcome), 0);
         }
         _ => {}
     }
-    let (text, outcome) = finish(pending, result);
-    end_line(environment, id, text, outcome);
+    end_line(environment, id, finish(pending, result));
 }
 
 /// Deletes the next nodes of a subtree, the lowest first.
@@ -214,22 +219,32 @@ fn delete_next(environment: &mut Environment<ZooKeeper>, id: RequestId, mut dele
     send_later(environment, id);
 }
 
-/// The text for a response, and what it says about the effect of the command.
-pub(super) fn finish(pending: &Pending, result: &Result<Response, ErrorCode>) -> (String, Outcome) {
+/// What the program prints for the response to a command.
+pub(super) fn finish(pending: &Pending, result: &Result<Response, ErrorCode>) -> Output {
     let print = &pending.print;
-    match result {
+    let path = path_of(&pending.request);
+    let output = match result {
         // Reads of a subtree are empty if there is no such node.
         Ok(Response::Paths(paths)) if paths.is_empty() && !matches!(print, Print::List) => {
-            let path = path_of(&pending.request);
-            let text = print::error(print, ErrorCode::NoNode, path);
-            (text, Outcome::Refused)
+            Output::response(
+                print::error(print, ErrorCode::NoNode, path),
+                Outcome::Refused,
+            )
         }
-        Ok(response) => (print::response(print, response), Outcome::Done),
+        Ok(response) => Output::response(print::response(print, response), Outcome::Done),
         Err(code) => {
-            let text = print::error(print, *code, path_of(&pending.request));
-            (text, print::outcome(*code, pending.was_sent))
+            let outcome = print::outcome(*code, pending.was_sent);
+            Output::response(print::error(print, *code, path), outcome)
         }
-    }
+    };
+    output.with_meaning(match (print, result) {
+        (_, Ok(Response::Data(data, _))) => Meaning::Found(
+            data.as_ref()
+                .map(|bytes| String::from_utf8_lossy(bytes).into()),
+        ),
+        (Print::Data(_), Err(ErrorCode::NoNode)) => Meaning::Found(None),
+        _ => Meaning::Other,
+    })
 }
 
 /// The path that errors name.

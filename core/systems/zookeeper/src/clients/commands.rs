@@ -9,7 +9,7 @@ use glassraft_world::KeyAccess;
 
 use super::arguments::{Arguments, Mistake, number};
 use super::options::servers;
-use super::print::{NO_DATA, Print, Then};
+use super::print::{Print, Then};
 
 /// The permissions that every node has.
 const PERMISSIONS: &str = "world:anyone:cdrwa";
@@ -240,9 +240,4 @@ pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
         ["deleteall" | "multi", ..] => Some(KeyAccess::OtherWrite(None)),
         _ => None,
     }
-}
-
-/// The value that `get` has printed.
-pub(crate) fn value(text: &str) -> Option<String> {
-    (text != NO_DATA).then(|| text.to_owned())
 }

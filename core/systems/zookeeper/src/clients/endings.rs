@@ -3,28 +3,23 @@
 use crate::ZooKeeper;
 use crate::request::Socket;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Environment, Outcome, ProgramEvent, ScheduledEvent};
+use glassraft_world::{Environment, Outcome, Output, ProgramEvent, ScheduledEvent};
 
 use super::options::TIMEOUT_MS;
 use super::print::{self, Then};
 use super::state::{ClientTimer, Link, PromptState, Session, User};
 
 /// Prints the end of a line. A program that was started for this line ends, too.
-pub(super) fn end_line(
-    environment: &mut Environment<ZooKeeper>,
-    id: RequestId,
-    text: String,
-    outcome: Outcome,
-) {
-    end_line_with(environment, id, text, outcome, outcome.is_failure().into());
+pub(super) fn end_line(environment: &mut Environment<ZooKeeper>, id: RequestId, response: Output) {
+    let status = response.is_failure().into();
+    end_line_with(environment, id, response, status);
 }
 
 /// Like [`end_line`], with the exit status of a program that was started for this line.
 pub(super) fn end_line_with(
     environment: &mut Environment<ZooKeeper>,
     id: RequestId,
-    text: String,
-    outcome: Outcome,
+    response: Output,
     status: i32,
 ) {
     let client = environment.programs.get(id);
@@ -33,7 +28,7 @@ pub(super) fn end_line_with(
     };
     let node = client.node;
     let is_single = cli.is_single;
-    environment.emit_output(id, node, text, Some(outcome));
+    environment.emit_output(id, node, response);
     if is_single {
         leave(environment, id, status);
     } else {
@@ -64,7 +59,7 @@ pub(super) fn close_session(environment: &mut Environment<ZooKeeper>, id: Reques
     client.state.session.shown = PromptState::Closed;
     let node = client.node;
     let event = print::event("Closed", "None", "null");
-    environment.emit_output(id, node, event, Some(Outcome::Done));
+    environment.emit_output(id, node, Output::response(event, Outcome::Done));
     go_on(environment, id, then);
 }
 
@@ -112,7 +107,7 @@ pub(super) fn show_event(environment: &mut Environment<ZooKeeper>, id: RequestId
     let node = client.node;
     let is_idle = cli.is_idle;
     if cli.prints_watches {
-        environment.emit_output(id, node, text.to_owned(), None);
+        environment.emit_output(id, node, Output::remark(text));
         if is_idle {
             prompt(environment, id);
         }

@@ -30,7 +30,7 @@ mod state;
 mod workload;
 
 pub use command_table::is_request_name;
-pub(super) use commands::{operation, value};
+pub(super) use commands::operation;
 pub(crate) use session::{close_connections, on_client_timer};
 pub(super) use split::split_line;
 pub(super) use state::{Client, ClientTimer, Clients, Heard, Sent};

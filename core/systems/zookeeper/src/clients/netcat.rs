@@ -4,7 +4,7 @@ use crate::ZooKeeper;
 use crate::address::{HOST, server_at};
 use crate::request::{FromClient, Socket};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Environment, Outcome, ProgramEvent, World};
+use glassraft_world::{Environment, Outcome, Output, ProgramEvent, World};
 
 use super::connection::send;
 use super::state::{Client, Link, Session, User};
@@ -62,7 +62,7 @@ pub(super) fn end_netcat(
             None => (1, Outcome::Refused),
         };
         let text = response.unwrap_or_default();
-        environment.emit_output(id, client.node, text, Some(outcome));
+        environment.emit_output(id, client.node, Output::response(text, outcome));
         environment.emit_program(id, client.node, ProgramEvent::Ended(exit));
     }
 }

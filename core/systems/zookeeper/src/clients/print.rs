@@ -8,7 +8,7 @@ use glassraft_base::NodeId;
 use glassraft_world::Outcome;
 
 /// What stands for a node without data.
-pub(super) const NO_DATA: &str = "null";
+const NO_DATA: &str = "null";
 
 /// How the response to a command is printed.
 #[derive(Clone, Debug)]

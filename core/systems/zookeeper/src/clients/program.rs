@@ -4,7 +4,7 @@ use crate::INFO;
 use crate::ZooKeeper;
 use crate::request::{Socket, ToClient};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Environment, ProgramEvent, ProgramHandler, ScheduledEvent, World};
+use glassraft_world::{Environment, Output, ProgramEvent, ProgramHandler, ScheduledEvent, World};
 
 use super::cli::type_line;
 use super::connection::{connect, disconnect, send_waiting};
@@ -50,7 +50,7 @@ impl ProgramHandler<ZooKeeper> for Client {
         if !is_single {
             text += "\nWelcome to ZooKeeper!\nJLine support is enabled";
         }
-        environment.emit_output(id, node, text, None);
+        environment.emit_output(id, node, Output::remark(text));
         if !is_single {
             prompt(environment, id);
         }

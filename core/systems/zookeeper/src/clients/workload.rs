@@ -143,8 +143,7 @@ pub(super) fn end_worker_command(
     };
     let number = worker.number;
     let next = next_command(&command, &worker.wanted, result.as_ref().err().copied());
-    let (text, outcome) = finish(pending, result);
-    environment.emit_output(id, node, text, Some(outcome));
+    environment.emit_output(id, node, finish(pending, result));
     if let Some(next) = next {
         start_worker_command(environment, id, next);
         return;

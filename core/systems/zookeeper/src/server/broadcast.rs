@@ -10,7 +10,7 @@ use crate::message::Body;
 use crate::request::Write;
 use crate::storage::{Written, entry};
 use crate::tree::Change;
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::Entries;
 
@@ -22,6 +22,7 @@ impl Server {
         &mut self,
         session: SessionId,
         xid: u64,
+        client: Option<RequestId>,
         write: &Write,
         now_ms: u64,
         effects: &mut Effects,
@@ -32,7 +33,10 @@ impl Server {
         if leading.stage != Stage::Broadcast {
             return;
         }
-        let change = Rc::new(leading.proposed.prepare(session, xid, now_ms, write));
+        let change = Rc::new(Change {
+            client,
+            ..leading.proposed.prepare(session, xid, now_ms, write)
+        });
         let _response = leading.proposed.apply(&change, &mut Vec::new());
         match write {
             Write::CreateSession(timeout_ms) => {

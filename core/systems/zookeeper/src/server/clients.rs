@@ -8,6 +8,7 @@ use crate::request::{
 };
 use crate::tree::{Change, Fired, Operation, Path};
 use crate::watches::Watches;
+use glassraft_base::RequestId;
 
 use super::packet_size::{exceeds_limit, request_bytes, response_bytes};
 use super::state::{Connection, Phase, Server, TICK_MS, expiry_ms};
@@ -97,6 +98,7 @@ impl Server {
             self.submit(
                 known,
                 CONNECT,
+                client.client,
                 Write::CreateSession(timeout_ms),
                 now_ms,
                 effects,
@@ -193,6 +195,7 @@ impl Server {
         &mut self,
         session: SessionId,
         xid: u64,
+        client: RequestId,
         write: Write,
         now_ms: u64,
         effects: &mut Effects,
@@ -201,12 +204,13 @@ impl Server {
             let request = Forwarded {
                 session,
                 xid,
+                client,
                 write,
             };
             let request = Body::Request(Box::new(request));
             effects.send(following.leader, following.connection, request);
         } else {
-            self.propose(session, xid, &write, now_ms, effects);
+            self.propose(session, xid, Some(client), &write, now_ms, effects);
         }
     }
 
@@ -225,7 +229,7 @@ impl Server {
                     connection.waits_for = Some(xid);
                 }
                 if let Request::Write(write) = request {
-                    self.submit(session, xid, write, now_ms, effects);
+                    self.submit(session, xid, client.client, write, now_ms, effects);
                 } else if let Phase::Following(following) = &self.phase {
                     let question = Body::Sync { session, xid };
                     effects.send(following.leader, following.connection, question);

@@ -94,6 +94,7 @@ impl Server {
                 self.propose(
                     request.session,
                     request.xid,
+                    Some(request.client),
                     &request.write,
                     now_ms,
                     effects,

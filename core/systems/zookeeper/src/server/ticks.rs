@@ -151,7 +151,7 @@ impl Server {
                 "ZooKeeperServer: Expiring session {session}, timeout of {}ms exceeded",
                 timeout_ms.unwrap_or_default()
             ));
-            self.propose(session, 0, &Write::CloseSession, now_ms, effects);
+            self.propose(session, 0, None, &Write::CloseSession, now_ms, effects);
         }
     }
 
@@ -165,7 +165,7 @@ impl Server {
         leading.next_containers_ms = now_ms + CONTAINERS_MS;
         for path in leading.proposed.empty_containers() {
             let delete = Write::DeleteContainer(path);
-            self.propose(SessionId::default(), 0, &delete, now_ms, effects);
+            self.propose(SessionId::default(), 0, None, &delete, now_ms, effects);
         }
     }
 }

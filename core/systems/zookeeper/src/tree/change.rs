@@ -1,10 +1,9 @@
 //! The changes of the tree. They are the entries of the log.
 
-use std::fmt;
-
 use bytes::Bytes;
 
-use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
+use glassraft_base::RequestId;
+use glassraft_world::raft_log::{Command, Effect};
 
 use crate::ids::{SessionId, Zxid};
 use crate::request::ErrorCode;
@@ -22,6 +21,8 @@ pub struct Change {
     pub xid: u64,
     /// The time at the leader, in ms.
     pub time_ms: u64,
+    /// The client program that has asked for the change. Only the simulation knows it, so it takes no room in a message.
+    pub client: Option<RequestId>,
     /// What changes.
     pub operation: Operation,
 }
@@ -96,38 +97,50 @@ impl Change {
     }
 }
 
-impl fmt::Display for Operation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = |data: &Option<Bytes>| match data {
-            Some(data) => format!(" {}", String::from_utf8_lossy(data)),
-            None => String::new(),
+impl Operation {
+    /// The words with which frames show the operation.
+    fn words(&self) -> Vec<String> {
+        let about = |verb: &str, path: &Path, data: Option<&Bytes>| {
+            let mut words = vec![verb.to_owned(), path.to_string()];
+            words.extend(data.map(|bytes| String::from_utf8_lossy(bytes).into_owned()));
+            words
         };
         match self {
-            Self::Create { path, data, .. } => write!(f, "create {path}{}", text(data)),
-            Self::Delete(path) => write!(f, "delete {path}"),
-            Self::SetData(path, data) => write!(f, "set {path}{}", text(data)),
-            Self::Check(path) => write!(f, "check {path}"),
+            Self::Create { path, data, .. } => about("create", path, data.as_ref()),
+            Self::Delete(path) => about("delete", path, None),
+            Self::SetData(path, data) => about("set", path, data.as_ref()),
+            Self::Check(path) => about("check", path, None),
             Self::Multi(operations) => {
-                let texts: Vec<String> = operations.iter().map(Self::to_string).collect();
-                write!(f, "multi {}", texts.join(", "))
+                let texts = Vec::from_iter(operations.iter().map(|part| part.words().join(" ")));
+                vec!["multi".to_owned(), texts.join(", ")]
             }
-            Self::CreateSession(timeout_ms) => write!(f, "{CREATE_SESSION} {timeout_ms} ms"),
-            Self::CloseSession => f.write_str(CLOSE_SESSION),
+            Self::CreateSession(timeout_ms) => {
+                vec!["createSession".to_owned(), format!("{timeout_ms} ms")]
+            }
+            Self::CloseSession => vec!["closeSession".to_owned()],
             Self::Refuse(codes) => {
-                let codes: Vec<String> = codes.iter().map(|code| format!("{code:?}")).collect();
-                write!(f, "{REFUSED_WRITE} {}", codes.join(", "))
+                let codes = Vec::from_iter(codes.iter().map(|code| format!("{code:?}")));
+                vec!["refused:".to_owned(), codes.join(", ")]
             }
         }
     }
 }
 
-impl fmt::Display for Change {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.operation {
-            Operation::CreateSession(_) | Operation::CloseSession => {
-                write!(f, "{} {}", self.operation, self.session)
-            }
-            _ => self.operation.fmt(f),
+impl Change {
+    /// The change as frames show it.
+    pub(crate) fn shown(&self) -> Command {
+        let effect = match self.operation {
+            Operation::Create { .. } | Operation::SetData(..) => Effect::Write,
+            Operation::Delete(_) => Effect::Deletion,
+            Operation::Check(_) | Operation::Multi(_) => Effect::Other,
+            Operation::CreateSession(_) => Effect::SessionStart,
+            Operation::CloseSession => Effect::SessionEnd,
+            Operation::Refuse(_) => Effect::Refusal,
+        };
+        let mut words = self.operation.words();
+        if matches!(effect, Effect::SessionStart | Effect::SessionEnd) {
+            words.push(self.session.to_string());
         }
+        Command::new(effect, &words)
     }
 }

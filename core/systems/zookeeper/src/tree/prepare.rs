@@ -25,6 +25,7 @@ impl DataTree {
             session,
             xid,
             time_ms,
+            client: None,
             operation: Operation::Refuse(vec![ErrorCode::SessionExpired]),
         };
         let is_open = self.session(session).is_some();

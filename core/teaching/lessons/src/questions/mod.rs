@@ -21,4 +21,4 @@ pub use list::WhatIf;
 pub use members::MembershipChange;
 pub use outcome::{Arranged, Obstacle, Preparation};
 pub use voters::{is_awaited, newcomer, timeouts_of};
-pub use writing::{first_key, write_line};
+pub use writing::{first_key, write_command, write_line};

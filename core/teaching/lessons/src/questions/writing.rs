@@ -17,7 +17,13 @@ pub fn first_key(system: SystemKind) -> &'static str {
 /// The console line that writes a value. ZooKeeper has a command of its own for a new key.
 #[must_use]
 pub fn write_line(system: SystemKind, key: &str, value: &str, is_new: bool) -> String {
-    let command = match system {
+    format!("{} {key} {value}", write_command(system, is_new))
+}
+
+/// What stands before the key and the value in a [line that writes](write_line).
+#[must_use]
+pub fn write_command(system: SystemKind, is_new: bool) -> &'static str {
+    match system {
         SystemKind::Etcd => "etcdctl put",
         SystemKind::Redis => "SET",
         SystemKind::ZooKeeper if is_new => "create",
@@ -25,6 +31,5 @@ pub fn write_line(system: SystemKind, key: &str, value: &str, is_new: bool) -> S
         SystemKind::Consul => "consul kv put",
         SystemKind::Raft => "put",
         SystemKind::Maelstrom => "write",
-    };
-    format!("{command} {key} {value}")
+    }
 }

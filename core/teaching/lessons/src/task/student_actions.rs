@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest};
-use glassraft_base::markers::CONSUL_SUCCESS;
+
 use glassraft_base::{MAX_NODES, NodeId, RequestId, shorten};
 use glassraft_console::notation;
 use glassraft_run::systems;
@@ -11,7 +11,7 @@ use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::Position;
 use glassraft_world::orders::Order;
 use glassraft_world::{
-    Action, ClockChange, DiskChange, KeyAccess, LinkChange, MessageFault, Outcome, Output,
+    Action, ClockChange, DiskChange, KeyAccess, LinkChange, Meaning, MessageFault, Outcome, Output,
     ProgramAction, SystemKind,
 };
 
@@ -331,9 +331,12 @@ pub(super) fn outcome_of_command(output: &Output) -> Option<(bool, String)> {
     Some(match output.outcome? {
         Outcome::Done => {
             let line = output.text.lines().next().unwrap_or_default();
-            let is_confirmation = line.is_empty() || line.starts_with(CONSUL_SUCCESS);
-            let text = if is_confirmation { "OK" } else { line };
-            (true, quoted(text.trim_matches('"').as_bytes()))
+            let text = match output.value() {
+                Some(value) => value,
+                None if line.is_empty() || output.meaning == Meaning::Confirmation => "OK",
+                None => line,
+            };
+            (true, quoted(text.as_bytes()))
         }
         Outcome::Refused => (false, "refused".to_owned()),
         Outcome::Unknown => (false, "no response".to_owned()),

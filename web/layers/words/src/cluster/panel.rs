@@ -80,6 +80,6 @@ pub fn subject(subject: &Subject) -> String {
         Subject::Other(name) => (*name).to_owned(),
         Subject::Members => texts::panel::members().to_owned(),
         Subject::Address => texts::panel::address().to_owned(),
-        Subject::Command(_) => command_label(subject, MAX_KEY_CHARS),
+        Subject::Command(command) => command_label(command, MAX_KEY_CHARS),
     }
 }

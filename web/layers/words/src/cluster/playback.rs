@@ -1,12 +1,12 @@
 //! The controls of time, and the charts of requests.
 
 use glassraft_base::etcd_api::Request;
-use glassraft_base::markers::PROGRAM_SUCCESS;
+
 use glassraft_base::{Micros, RequestId};
 use glassraft_console::notation;
 use glassraft_run::StepKind;
 use glassraft_run::check::ClientOperation;
-use glassraft_world::{Action, Outcome, Output};
+use glassraft_world::{Action, Meaning, Outcome, Output};
 
 use crate::cluster::captions::actions;
 use crate::cluster::programs::violation;
@@ -75,7 +75,7 @@ pub fn client_request(words: &[String], answer: Option<&Output>) -> String {
     };
     let text = match answer.outcome {
         Some(Outcome::Refused) => texts::playback::refused_request(request),
-        Some(Outcome::Done) if answer.text == PROGRAM_SUCCESS => return request,
+        Some(Outcome::Done) if answer.meaning == Meaning::Confirmation => return request,
         Some(Outcome::Done) => {
             let answer = readable(answer.text.as_bytes(), MAX_KEY_CHARS);
             phrase!(texts::playback::AnsweredRequest, request, answer)

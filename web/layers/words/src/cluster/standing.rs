@@ -103,7 +103,10 @@ pub fn request(exchange: &Exchange, known: &KnownKeys) -> Phrase {
 /// What has become of a request; `None` if its answer says all that is known.
 pub fn fate(system: SystemKind, row: &RequestRow) -> Option<Phrase> {
     match &row.exchange.told {
-        Told::Refused(error) => return Some(error.clone().into()),
+        Told::Refused(error) if row.exchange.asked == Asked::Read => {
+            return Some(error.clone().into());
+        }
+        Told::Refused(error) => return Some(standing::no_effect(error.clone())),
         Told::Value {
             newer: Some((node, _)),
             ..
@@ -121,8 +124,12 @@ pub fn fate(system: SystemKind, row: &RequestRow) -> Option<Phrase> {
 }
 
 /// What a client was told, in a word or two.
-pub fn answer(response: &Told) -> String {
-    match response {
+pub fn answer(exchange: &Exchange) -> String {
+    let is_error = exchange
+        .failure
+        .as_ref()
+        .is_some_and(|failure| failure.is_servers_doubt);
+    match &exchange.told {
         Told::Waiting => standing::waiting().to_owned(),
         Told::Ok => "OK".to_owned(),
         Told::Value {
@@ -130,6 +137,7 @@ pub fn answer(response: &Told) -> String {
         } => value(read),
         Told::Value { value: None, .. } => views::no_such_key().to_owned(),
         Told::Refused(_) => standing::error().to_owned(),
+        Told::NoAnswer if is_error => standing::error().to_owned(),
         Told::NoAnswer => standing::no_answer().to_owned(),
     }
 }

@@ -1,9 +1,9 @@
 //! The labels of the three views.
 
-use glassraft_base::markers::REGISTER;
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_run::{ChainEnd, StreamUse, systems};
+use glassraft_world::raft_log::Effect;
 use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::cluster::message_fields::Fields;
@@ -51,8 +51,8 @@ pub fn short_term_in(system: SystemKind, term: u64) -> Option<String> {
 
 /// The label of an entry that ZooKeeper or Consul logs for itself.
 pub fn housekeeping(subject: &Subject) -> &'static str {
-    match subject {
-        Subject::Command(command) if command.starts_with(REGISTER) => consul::health(),
+    match subject.effect() {
+        Some(Effect::ServerHealth) => consul::health(),
         _ => zookeeper::session(),
     }
 }

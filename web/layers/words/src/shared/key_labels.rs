@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 use glassraft_base::etcd_api::lock_name;
 use glassraft_base::{cut, shorten};
-use glassraft_explanation::narration::Subject;
+use glassraft_world::raft_log::{Command, Effect};
 
 use crate::shared::user_text::readable;
 
@@ -49,23 +49,23 @@ pub fn key_label(key: &[u8], max_chars: usize) -> String {
 }
 
 /// The command of another system than etcd. Its key gets up to `max_chars`, and the further arguments get what remains.
-pub(crate) fn command_label(subject: &Subject, max_chars: usize) -> String {
-    let command = subject.typed().unwrap_or_default();
-    let Some((verb, arguments)) = command.split_once(' ') else {
-        return readable(command.as_bytes(), max_chars);
+pub(crate) fn command_label(command: &Command, max_chars: usize) -> String {
+    let Some(key) = command.key() else {
+        return readable(command.verb().as_bytes(), max_chars);
     };
-    let key_bytes = subject
-        .written_key()
-        .map(<[u8]>::len)
-        .or_else(|| arguments.find(' '));
-    let (key, rest) = arguments.split_at(key_bytes.unwrap_or(arguments.len()));
-    let start = format!("{verb} {}", key_label(key.as_bytes(), max_chars));
+    let rest = command.after_key();
+    let start = format!(
+        "{} {}",
+        command.verb(),
+        key_label(key.as_bytes(), max_chars)
+    );
     let room = max_chars
         .saturating_sub(start.chars().count())
         .max(CHECKSUM_LABEL_CHARS);
     let label = start + &readable(shorten(rest, room).as_bytes(), room + 1);
     // Unless they are a value, the lost arguments may be further keys.
-    if subject.value().is_none() && cut(rest, room).is_some() {
+    let has_value = matches!(command.effect(), Effect::Write | Effect::MadeUpWrite { .. });
+    if !has_value && cut(rest, room).is_some() {
         label + &key_checksum(rest.as_bytes())
     } else {
         label

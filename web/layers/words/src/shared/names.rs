@@ -1,9 +1,7 @@
 //! What sentences name: values, keys and entries.
 
-use glassraft_base::markers::{
-    CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE, REGISTER, SERVER_HEALTH,
-};
 use glassraft_explanation::narration::Subject;
+use glassraft_world::raft_log::{Command, Effect};
 
 use crate::cluster::kubernetes;
 use crate::shared::key_labels::{command_label, key_label};
@@ -79,16 +77,14 @@ pub(crate) fn entry(voice: Voice, subject: &Subject) -> Phrase {
 }
 
 /// A command of ZooKeeper or Consul that writes no value.
-fn without_value(subject: &Subject, command: &str) -> Phrase {
-    match command.split(' ').next() {
-        Some("members") if command.contains('+') => whole_paper::joint_entry().into(),
-        Some("members") => whole_paper::new_entry().into(),
-        Some(CREATE_SESSION) => entries::new_session().into(),
-        Some(CLOSE_SESSION) => entries::end_of_session().into(),
-        Some(REGISTER) if command.contains(SERVER_HEALTH) => {
-            entries::health(command.split(' ').nth(1).unwrap_or_default())
-        }
-        Some(REFUSED_WRITE) => entries::refusal().into(),
+fn without_value(subject: &Subject, command: &Command) -> Phrase {
+    match command.effect() {
+        Effect::Configuration(new) if new.outgoing.is_empty() => whole_paper::new_entry().into(),
+        Effect::Configuration(_) => whole_paper::joint_entry().into(),
+        Effect::SessionStart => entries::new_session().into(),
+        Effect::SessionEnd => entries::end_of_session().into(),
+        Effect::ServerHealth => entries::health(command.key().unwrap_or_default()),
+        Effect::Refusal => entries::refusal().into(),
         _ => typed(subject).into(),
     }
 }
@@ -120,7 +116,7 @@ pub(crate) fn typed(subject: &Subject) -> Piece {
         Subject::Alarm(false) => "alarm".to_owned(),
         Subject::Alarm(true) => "alarm disarm".to_owned(),
         Subject::Other(name) => (*name).to_owned(),
-        Subject::Command(_) => command_label(subject, MAX_KEY_CHARS),
+        Subject::Command(command) => command_label(command, MAX_KEY_CHARS),
     };
     Piece::Code(command)
 }
@@ -132,16 +128,15 @@ pub(crate) fn lease_id(lease: i64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_world::raft_log::LogEntry;
 
     use super::*;
 
     #[test]
     fn only_an_entry_of_a_table_is_named_by_its_place() {
-        let subject =
-            |index| Subject::of_entry(&LogEntry::command(index, 4, "put z 3.4".to_owned()));
-        assert_eq!(named(&subject(3)).text(), "entry 3 of term 4");
-        assert_eq!(Phrase::from(typed(&subject(3))).text(), "put z 3.4");
-        assert_eq!(named(&subject(5)).text(), "3.4");
+        let subject = |effect| Subject::Command(Command::new(effect, &["put", "z", "3.4"]));
+        let made_up = subject(Effect::MadeUpWrite { index: 3, term: 4 });
+        assert_eq!(named(&made_up).text(), "entry 3 of term 4");
+        assert_eq!(Phrase::from(typed(&made_up)).text(), "put z 3.4");
+        assert_eq!(named(&subject(Effect::Write)).text(), "3.4");
     }
 }

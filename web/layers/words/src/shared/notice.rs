@@ -1,6 +1,6 @@
 //! The words of the notices at the top of the app.
 
-use crate::cluster::{promises, what_happens_if};
+use crate::cluster::{ask, promises, what_happens_if};
 use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice, SavedAt};
 use crate::shared::search;
 use crate::shared::sessions::error as storage_error;
@@ -73,6 +73,7 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
 fn failure(error: &CommandError) -> Phrase {
     let error = match error {
         CommandError::OnlyWatches => return texts::notice::may_only_watch().into(),
+        CommandError::Write(cause) => return ask::error(*cause),
         CommandError::Arrangement(found) => return what_happens_if::obstacle(found),
         CommandError::NoPrograms => return texts::notice::programs_cannot_go_back().into(),
         CommandError::Lesson(error) => {

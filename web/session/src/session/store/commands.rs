@@ -9,7 +9,9 @@ use glassraft_lessons::questions::Arrangement;
 use glassraft_run::StepKind;
 
 use crate::browser;
-use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
+use crate::model::{
+    ClassOrder, ClientWrite, CommandError, FuturesCommand, Notice, PageView, Tab, Theme,
+};
 use crate::session::cluster::player::Player;
 use crate::session::cluster::time::playback::Playback;
 use crate::session::cluster::undo::Undo;
@@ -235,7 +237,8 @@ impl Store {
                 view.lecture.close_prompt();
                 session().submit(node, line)?;
             }
-            SessionCommand::StepThrough(node, line) => write(&mut session(), node, &line, view)?,
+            SessionCommand::Write(wanted) => write(&mut session(), &wanted, view)?,
+            SessionCommand::StepThrough(wanted) => write_in_steps(&mut session(), &wanted, view)?,
             SessionCommand::ExplainLine(node, line) => explain(&mut session(), node, line, view)?,
             SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
             SessionCommand::StopCommand(id) => session().stop_command(id),
@@ -341,19 +344,25 @@ fn skip(session: &mut Session, view: &mut View) {
     }
 }
 
-fn write(
+fn write(session: &mut Session, wanted: &ClientWrite, view: &mut View) -> Result<(), CommandError> {
+    view.lecture.close_prompt();
+    view.lecture.form_mut().note_value(&wanted.value);
+    session.write(wanted)
+}
+
+fn write_in_steps(
     session: &mut Session,
-    node: NodeId,
-    line: &str,
+    wanted: &ClientWrite,
     view: &mut View,
 ) -> Result<(), CommandError> {
     view.lecture.close_prompt();
+    view.lecture.form_mut().note_value(&wanted.value);
     begin_stepping(view);
     view.takes_single_steps = true;
     // Otherwise the next Enter would press the same button, and start another write.
     browser::focus_named_once_drawn("step");
 
-    session.step_through(node, line)
+    session.step_through(wanted)
 }
 
 fn arrange(

@@ -11,7 +11,7 @@ use glassraft_run::Run;
 use glassraft_share::Start;
 use glassraft_world::{EventId, Setup, SystemKind};
 
-use crate::model::{CommandError, Speed};
+use crate::model::{ClientWrite, CommandError, Speed};
 use crate::session::cluster::captions::narration::narrate;
 use crate::session::cluster::first_run::fresh;
 use crate::session::cluster::player::Player;
@@ -22,7 +22,7 @@ use crate::session::learn::coursework::Coursework;
 use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::state::Session;
 use crate::texts::Voice;
-use crate::words::systems::{first_key, write_line};
+use crate::words::systems::first_key;
 
 use super::{Store, update};
 
@@ -46,9 +46,22 @@ impl Store {
     pub fn stepping_through_with(setup: Setup, seed: u64) -> Self {
         let system = setup.system;
         let store = Self::detached(fresh(setup, seed).expect("the setup is valid").into());
-        let line = write_line(system, first_key(system), "emma", false);
-        store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
+        store.write_in_steps_still(&ClientWrite {
+            key: first_key(system).to_owned(),
+            value: "emma".to_owned(),
+            node: None,
+        });
         store
+    }
+
+    /// Sends a write at the shown moment.
+    pub fn write_still(&self, write: &ClientWrite) {
+        self.show(|session| session.write(write).and_then(|()| finish(session)));
+    }
+
+    /// Sends a write, and shows its first step.
+    pub fn write_in_steps_still(&self, write: &ClientWrite) {
+        self.show(|session| session.step_through(write));
     }
 
     /// Types a line at the shown moment.

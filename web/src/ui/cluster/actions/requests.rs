@@ -7,9 +7,9 @@ use glassraft_lessons::automatic_writes::next_shelf;
 use glassraft_lessons::fresh_values::fresh_values;
 use glassraft_world::SystemKind;
 
-use crate::model::{Draft, Prompt};
+use crate::model::{ClientWrite, Draft, Prompt};
 use crate::session::{FormCommand, LectureCommand, SessionCommand, Store, View};
-use crate::words::ask::Asked;
+use crate::words::ask::{Asked, line_for};
 use crate::words::systems::first_key;
 
 pub(crate) const OPEN_FORM: SessionCommand =
@@ -32,15 +32,7 @@ pub(crate) fn recipient(view: &View) -> Option<NodeId> {
 
 /// The node that gets a request: the chosen one, the one whose view is shown, the leader, or else any that runs.
 pub(crate) fn asked(view: &View, chosen: Option<NodeId>) -> Option<Asked<'_>> {
-    let setup = &*view.setup;
-    let frame = &view.frame;
-    let named = chosen.or(view.seen_by()).and_then(|node| frame.node(node));
-    let running = frame.nodes.iter().find(|node| node.role().is_some());
-    Some(Asked {
-        setup,
-        frame,
-        node: named.or(frame.leader()).or(running)?,
-    })
+    Asked::of(&view.setup, &view.frame, chosen.or(view.seen_by()))
 }
 
 #[derive(Clone, PartialEq)]
@@ -58,6 +50,15 @@ impl Proposal {
             read_key: last_key(&store.view()).unwrap_or_else(|| key.clone()),
             key,
             value: fresh_value(store),
+        }
+    }
+
+    /// The proposed write for the chosen node, or else for the one whose view is shown.
+    pub(crate) fn write(&self, view: &View, chosen: Option<NodeId>) -> ClientWrite {
+        ClientWrite {
+            key: self.key.clone(),
+            value: self.value.clone(),
+            node: chosen.or(view.seen_by()),
         }
     }
 
@@ -110,34 +111,31 @@ fn last_key(view: &View) -> Option<String> {
 
 /// A value that the run has not written yet.
 fn fresh_value(store: &Store) -> String {
-    let is_followed = store.view().throttled.cluster.is_some();
+    let view = store.view();
+    // A write to the cluster of a process enters the run only when that process has answered.
+    let is_followed = view.throttled.cluster.is_some();
+    let is_under_way = |value: &str| is_followed && view.lecture.form().has_sent(value);
     store.query(|session| {
-        // A line for the cluster of a process enters the run only when that process has answered.
-        let sent = if is_followed {
-            session.history()
-        } else {
-            Vec::new()
-        };
-        let mut values = fresh_values(session.run());
-        values
-            .find(|value| !sent.iter().any(|line| line.ends_with(value)))
+        fresh_values(session.run())
+            .find(|value| !is_under_way(value))
             .unwrap_or_default()
     })
 }
 
-fn proposed_write(store: &Store) -> Option<(NodeId, String)> {
+/// The proposed write, if it can be sent.
+fn proposed_write(store: &Store) -> Option<ClientWrite> {
     let view = store.view();
-    let Proposal { key, value, .. } = Proposal::of(store);
-    let writer = asked(&view, None)?;
-    Some((writer.node.node, writer.write(&key, &value).ok()?))
+    let write = Proposal::of(store).write(&view, None);
+    line_for(&view.setup, &view.frame, &write).ok()?;
+    Some(write)
 }
 
 /// Sends the proposed write.
 pub(crate) fn write_value(store: &Store) -> Option<SessionCommand> {
-    proposed_write(store).map(|(node, line)| SessionCommand::RunLine(node, line))
+    proposed_write(store).map(SessionCommand::Write)
 }
 
 /// Sends the proposed write, and shows it one step at a time.
 pub(crate) fn step_through_write(store: &Store) -> Option<SessionCommand> {
-    proposed_write(store).map(|(node, line)| SessionCommand::StepThrough(node, line))
+    proposed_write(store).map(SessionCommand::StepThrough)
 }

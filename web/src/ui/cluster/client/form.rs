@@ -93,12 +93,9 @@ fn delete_button(offer: &Offer) -> Html {
 
 /// Why the last write has failed, or why the next request would.
 fn problem(view: &View, filled: &Proposal) -> Option<Phrase> {
-    if let Some(error) = view
-        .failed_write()
-        .and_then(|(_, entry)| entry.output.last())
-    {
+    if let Some((_, error)) = view.failed_write() {
         return Some(Phrase(vec![texts::Piece::Code(words::beginning(
-            error.text.as_bytes(),
+            error.as_bytes(),
             MAX_CHARS,
         ))]));
     }

@@ -1,8 +1,8 @@
 //! What the buttons of the client's form do.
 
 use crate::browser;
-use crate::model::{Draft, Notice};
-use crate::session::{FormCommand, LectureCommand, SessionCommand, Store};
+use crate::model::{CommandError, Draft, Notice};
+use crate::session::{FormCommand, LectureCommand, SentWrite, SessionCommand, Store, View};
 use crate::ui::cluster::actions::{OPEN_FORM, Proposal, asked, recipient};
 use crate::words::ask::{Asked, KeyRequest};
 
@@ -46,7 +46,20 @@ impl Request {
 
 /// Drops what has been typed, and closes a form that was opened on request.
 pub(crate) fn close_form(store: &Store) {
-    store.send(FormCommand::CLEAR.into());
+    let view = store.view();
+    // A form that stays in sight keeps its node.
+    let node = if view.asks_for_request() {
+        None
+    } else {
+        view.draft().node
+    };
+    store.send(
+        FormCommand::Edit(Draft {
+            node,
+            ..Draft::default()
+        })
+        .into(),
+    );
     store.send(LectureCommand::Ask(None).into());
 }
 
@@ -62,13 +75,18 @@ pub(crate) fn send(store: &Store, request: Request) {
         return;
     };
     store.send(match request {
-        Request::WriteInSteps => SessionCommand::StepThrough(node, line),
-        _ => SessionCommand::RunLine(node, line),
+        Request::Write => SessionCommand::Write(filled.write(&view, recipient(&view))),
+        Request::WriteInSteps => SessionCommand::StepThrough(filled.write(&view, recipient(&view))),
+        Request::OfKey(_) => SessionCommand::RunLine(node, line),
     });
     let after = store.view();
     if after.entries == view.entries
         && matches!(after.notice.as_deref(), Some(Notice::CommandFailed(_)))
     {
+        return;
+    }
+    if let Some(error) = refusal_by_console(&view, &after) {
+        store.send(SessionCommand::ShowNotice(Notice::CommandFailed(error)));
         return;
     }
     // A form that stays in sight keeps its node, and after a read also its key, so that the class can ask again.
@@ -82,16 +100,33 @@ pub(crate) fn send(store: &Store, request: Request) {
     };
     store.send(FormCommand::Edit(next).into());
     if draft.has_text() && !matches!(request, Request::OfKey(_)) {
-        let written = Draft {
-            key: Some(filled.key),
-            value: Some(filled.value),
-            node: draft.node,
+        let sent = SentWrite {
+            draft: Draft {
+                key: Some(filled.key),
+                value: Some(filled.value),
+                node: draft.node,
+            },
+            after_events: view.frame.events,
+            after_line: view.entries.last().map(|entry| entry.id),
         };
-        store.send(FormCommand::Written(written, view.entries.last().map(|entry| entry.id)).into());
+        store.send(FormCommand::Written(sent).into());
         if is_prompt && store.view().failed_write().is_some() {
             store.send(OPEN_FORM);
         }
     }
+}
+
+/// Why the console has refused the line between two views, so that the run has no request that could carry the error.
+fn refusal_by_console(before: &View, after: &View) -> Option<CommandError> {
+    let line = after.entries.last()?;
+    let is_new = before
+        .entries
+        .last()
+        .is_none_or(|earlier| earlier.id < line.id);
+    if !is_new || line.exit? == 0 || after.frame.events != before.frame.events {
+        return None;
+    }
+    Some(CommandError::Line(line.output.last()?.text.clone()))
 }
 
 /// Writes what the form holds after a clean start.

@@ -35,14 +35,9 @@ pub(super) fn WhereThingsStand() -> Html {
     let Some(state) = &state else {
         return html! { <div hidden=true /> };
     };
-    // An answer is about the latest command of a client, so its earlier ones cannot be asked about.
     let ask = |row: &RequestRow| {
-        let own = &row.exchange;
-        let is_superseded = rows.iter().any(|other| {
-            other.exchange.client == own.client && other.exchange.asked_in > own.asked_in
-        });
-        (may_ask && !is_superseded)
-            .then(|| store.on_click(WhyCommand::Ask(Question::Request(own.client))))
+        let question = Question::Request(row.exchange.asked_in);
+        may_ask.then(|| store.on_click(WhyCommand::Ask(question)))
     };
     html! {
         <section class="standing" data-testid="standing">
@@ -82,7 +77,7 @@ fn request_line(
     let exchange = &row.exchange;
     let request = words::standing::request(exchange, known).text();
     let fate = words::standing::fate(system, row).map(|phrase| phrase.text());
-    let answer = words::standing::answer(&exchange.told);
+    let answer = words::standing::answer(exchange);
     let tone = match exchange.told {
         Told::Waiting => "open",
         Told::Ok | Told::Value { newer: None, .. } => "done",

@@ -6,7 +6,7 @@ mod output;
 use crate::address;
 use crate::http::{Method, Request};
 use glassraft_base::NodeId;
-use glassraft_world::KeyAccess;
+use glassraft_world::{KeyAccess, Meaning};
 
 use super::command::{Command, Printed};
 use super::input::Stop;
@@ -131,7 +131,13 @@ pub(super) fn parse(words: &[String], input: Option<&str>) -> Result<Command, St
             Err(Broken::Closed) => Err("curl: (52) Empty reply from server".to_owned()),
         }
     };
-    let command = Command::new(node, request, print);
+    let is_raw = request.parameter("raw").is_some();
+    let mut command = Command::new(node, request, print);
+    if is_raw {
+        command = command.with_meaning(|response| {
+            Meaning::Found((response.status != 404).then(|| response.body.clone()))
+        });
+    }
     Ok(command.with_status(status, hides_errors))
 }
 

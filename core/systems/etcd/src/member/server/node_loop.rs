@@ -174,6 +174,9 @@ impl Server {
             .raft
             .write(snapshot, &mut ready.take_entries(), messages, pool);
         if !entries.is_empty() {
+            if self.raft.is_leader() {
+                host.environment.clients.proposals.attribute(&entries);
+            }
             host.emit(NodeEvent::Appended { entries });
         }
         host.start_write();

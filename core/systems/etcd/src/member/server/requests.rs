@@ -114,6 +114,7 @@ impl Server {
         if encoded.len() > MAX_REQUEST_BYTES {
             return Err(Error::RequestTooLarge);
         }
+        host.environment.clients.proposals.add(request_id, id);
         if self.breaks(BrokenRule::AnswerEarly)
             && let Some(result) = self.execute_speculatively(&entry, host)
         {

@@ -34,9 +34,9 @@ impl Call<'_> {
     pub(super) fn changed(&mut self, words: impl IntoIterator<Item = Bytes>) {
         let words: Vec<Bytes> = words.into_iter().collect();
         if self.server.is_replica() {
-            self.server.report_write(&words, self.effects);
+            self.server.report_write(&words, None, self.effects);
         } else {
-            self.server.record(words, self.effects);
+            self.server.record(words, Some(self.session), self.effects);
         }
     }
 

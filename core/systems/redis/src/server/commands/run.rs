@@ -20,7 +20,7 @@ impl Call<'_> {
                 Err(_) => transaction.is_broken = true,
                 Ok(command) if !NOT_QUEUED.contains(&command.name) => {
                     transaction.queue.push(self.arguments.into());
-                    return Some(Reply::Status("QUEUED"));
+                    return Some(Reply::QUEUED);
                 }
                 Ok(_) => {}
             }

@@ -1,12 +1,14 @@
 //! What a node can be asked about a key, as labels and as lines of the console.
 
 use glassraft_base::{BrokenRule, NodeId, Role};
+use glassraft_console::ConsoleLine;
 use glassraft_explanation::narration::Subject;
+use glassraft_lessons::questions::write_command;
 use glassraft_run::{Frame, NodeFrame, NodeState, systems};
 use glassraft_world::{Setup, SystemKind};
 
 use crate::cluster::systems::write_line;
-use crate::model::DraftError;
+use crate::model::{ClientWrite, DraftError};
 use crate::shared::key_labels::key_label;
 use crate::shared::user_text::readable;
 use crate::texts::{Phrase, Piece, ask, lecture, phrase};
@@ -66,7 +68,15 @@ impl KeyRequest {
     }
 }
 
-impl Asked<'_> {
+impl<'a> Asked<'a> {
+    /// The node that gets a request: the named one, the leader, or else any that runs.
+    pub fn of(setup: &'a Setup, frame: &'a Frame, named: Option<NodeId>) -> Option<Self> {
+        let running = frame.nodes.iter().find(|node| node.role().is_some());
+        let chosen = named.and_then(|node| frame.node(node));
+        let node = chosen.or(frame.leader()).or(running)?;
+        Some(Self { setup, frame, node })
+    }
+
     pub fn takes_writes(self) -> bool {
         let forwards = self.setup.system != SystemKind::Redis;
         self.node
@@ -182,24 +192,44 @@ impl Asked<'_> {
     /// starts another client.
     fn with_program(self, line: String) -> String {
         let system = self.setup.system;
-        let has_sessions = matches!(
-            system,
-            SystemKind::Raft | SystemKind::Redis | SystemKind::ZooKeeper
-        );
-        let mut here = self
-            .frame
-            .programs
-            .values()
-            .filter(|program| program.node == self.node.node);
-        if has_sessions
-            && (line.contains('\'')
-                || here.any(|program| program.prompt.is_none() || program.is_paused))
-        {
+        if self.has_sessions() && (line.contains('\'') || !self.has_free_session()) {
             format!("{} {line}", systems::info(system).programs[0])
         } else {
             line
         }
     }
+
+    /// Whether the system's client has a session at each node, and the one at this node can take a command now.
+    fn has_free_session(self) -> bool {
+        let mut programs = self.frame.programs.values();
+        let is_busy = programs.any(|program| {
+            program.node == self.node.node && (program.prompt.is_none() || program.is_paused)
+        });
+        self.has_sessions() && !is_busy
+    }
+
+    fn has_sessions(self) -> bool {
+        matches!(
+            self.setup.system,
+            SystemKind::Raft | SystemKind::Redis | SystemKind::ZooKeeper
+        )
+    }
+}
+
+/// The node that gets a write in a frame, and the line that the console shows for it.
+pub fn line_for(
+    setup: &Setup,
+    frame: &Frame,
+    write: &ClientWrite,
+) -> Result<(NodeId, ConsoleLine), DraftError> {
+    let asked = Asked::of(setup, frame, write.node).ok_or(DraftError::NoNode)?;
+    let command = write_command(setup.system, asked.is_new(&write.key));
+    let words = [command, &write.key, &write.value].map(str::to_owned);
+    let line = ConsoleLine {
+        text: asked.write(&write.key, &write.value)?,
+        session_words: asked.has_free_session().then(|| words.into()),
+    };
+    Ok((asked.node.node, line))
 }
 
 /// A word as the shell reads it.

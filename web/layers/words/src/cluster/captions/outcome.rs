@@ -6,9 +6,9 @@
 use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome, RedisFate};
-use glassraft_raft::decode_configuration;
 use glassraft_reasons::quorum::NoQuorum;
 use glassraft_world::SystemKind;
+use glassraft_world::raft_log::Effect;
 
 use crate::cluster::captions::narrated::sentence;
 use crate::cluster::captions::tampering::{kind_of, tampered};
@@ -354,13 +354,12 @@ fn names(nodes: &[NodeId]) -> Phrase {
 
 /// The label of a configuration, to follow its name. Logs can hold several configurations at once, and each has a fate of its own.
 fn members_of(subject: &Subject) -> Phrase {
-    let configuration = match subject {
-        Subject::Command(command) => decode_configuration(command.as_bytes()),
-        _ => None,
-    };
-    configuration.map_or_else(Phrase::default, |own| {
-        Phrase(vec![" ".into(), Piece::Strong(members_label(&own))])
-    })
+    match subject.effect() {
+        Some(Effect::Configuration(own)) => {
+            Phrase(vec![" ".into(), Piece::Strong(members_label(own))])
+        }
+        _ => Phrase::default(),
+    }
 }
 
 /// One or more writes as the singular subject of a sentence.

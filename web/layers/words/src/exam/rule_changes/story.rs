@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_base::markers::RETRY;
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::Caption;
 use glassraft_lessons::harm::{ChangeVerdict, Comparison, PlayedScript, Script, ScriptStep};
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::orders::{Order, RuleChange};
 use glassraft_world::{
-    Action, EventId, EventKind, MessageFault, MessageKind, NodeEvent, ProgramEvent, SystemKind,
+    Action, EventId, EventKind, Meaning, MessageFault, MessageKind, NodeEvent, ProgramEvent,
+    SystemKind,
 };
 
 use crate::cluster::promises;
@@ -248,7 +248,7 @@ impl Told<'_> {
             EventKind::Program {
                 event: ProgramEvent::Printed(output),
                 ..
-            } if output.text.starts_with(RETRY) => {
+            } if output.meaning == Meaning::Retry => {
                 return Some(rule_changes::retries().into());
             }
             EventKind::Node {

@@ -1,7 +1,7 @@
 //! Actions on the cluster, and lines at its console.
 
 use glassraft_base::NodeId;
-use glassraft_console::EntryId;
+use glassraft_console::{ConsoleLine, EntryId};
 use glassraft_world::{Action, SystemKind};
 
 use crate::model::CommandError;
@@ -19,7 +19,7 @@ impl Player {
     }
 
     /// Runs a line at the prompt of a node. In the past and in a lesson this starts a branch.
-    pub(crate) fn submit(&mut self, node: NodeId, line: String) -> Result<(), CommandError> {
+    pub(crate) fn submit(&mut self, node: NodeId, line: ConsoleLine) -> Result<(), CommandError> {
         if self.needs_branch() {
             return self.fork(Deferred::Submit(node, line));
         }
@@ -71,7 +71,7 @@ impl Player {
             && self.console.prepare_restart(run, node).is_err()
         {
             // The console fails in the same way, and says why.
-            self.submit_now(node, &format!("restart {node}"));
+            self.submit_now(node, &format!("restart {node}").into());
             return Ok(());
         }
         let result = actions
@@ -84,11 +84,11 @@ impl Player {
         result.map_err(CommandError::Action)
     }
 
-    pub(crate) fn submit_now(&mut self, node: NodeId, text: &str) {
+    pub(crate) fn submit_now(&mut self, node: NodeId, line: &ConsoleLine) {
         self.playback.wait_mut().hold_commands(false);
         let earlier_actions = self.run().action_count();
         self.console
-            .submit_text(self.branches.run_mut(), node, text);
+            .submit_line(self.branches.run_mut(), node, line);
         if self.run().action_count() > earlier_actions {
             self.playback.wait_mut().report_action();
         }

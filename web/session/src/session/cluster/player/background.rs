@@ -90,7 +90,7 @@ impl Player {
                 self.act_now(actions)
             }
             Deferred::Submit(node, line) => {
-                self.announce_branch(&[], &line);
+                self.announce_branch(&[], &line.text);
                 self.submit_now(node, &line);
                 Ok(())
             }

@@ -6,7 +6,7 @@ use glassraft_run::{Frame, ReplayTarget, Run, SEARCH_LIMIT_US, SeekError, StepBy
 use glassraft_world::EventId;
 use glassraft_world::promises::Verdict;
 
-use crate::model::{CommandError, Notice, Speed};
+use crate::model::{ClientWrite, CommandError, Notice, Speed};
 use crate::session::cluster::time::playback::{
     Directions, Halt, Playback, Source, StepEnd, repeat, replay_target,
 };
@@ -96,6 +96,12 @@ impl Player {
             return self.go_to(last.map_or(0, |it| it.events));
         }
         self.take_step(|playback, source| playback.step_back(source, by))
+    }
+
+    /// Sends a write, and shows its first step.
+    pub(crate) fn step_into_write(&mut self, write: &ClientWrite) -> Result<(), CommandError> {
+        let end = self.drive(|playback, source| playback.step_into_write(source, write))?;
+        self.end_step(end)
     }
 
     /// Steps to the next thing that a node notices. Time passes even if there is none, since silence is what it sees then.

@@ -1,6 +1,7 @@
 //! The kinds of work that a player can have under way.
 
 use glassraft_base::NodeId;
+use glassraft_console::ConsoleLine;
 use glassraft_run::{BranchUpdate, Replay, SavedBranches};
 use glassraft_share::Position;
 use glassraft_world::Action;
@@ -23,7 +24,7 @@ pub(super) enum Work {
 pub(crate) enum Deferred {
     Nothing,
     Act(Vec<Action>),
-    Submit(NodeId, String),
+    Submit(NodeId, ConsoleLine),
     /// Show the moment after this many events.
     GoTo(u64),
 }

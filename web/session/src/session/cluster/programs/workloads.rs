@@ -8,7 +8,7 @@ use glassraft_maelstrom::ProgramChecker;
 use glassraft_maelstrom::figures::Broadcast;
 use glassraft_run::EventClass;
 use glassraft_run::check::spread::Spread;
-use glassraft_run::check::without_events;
+
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
 
@@ -38,7 +38,7 @@ impl<'a> Programs<'a> {
     pub fn shown_evidence(&self, promise: Promise) -> Option<String> {
         match self.0.console.observer().verdict(promise) {
             Verdict::Violated { at, evidence, .. } if at.0 < self.0.playback.frame().events => {
-                Some(without_events(evidence))
+                Some(evidence.without_events().to_owned())
             }
             _ => None,
         }

@@ -85,6 +85,10 @@ impl LectureState {
         &self.form
     }
 
+    pub(crate) fn form_mut(&mut self) -> &mut FormState {
+        Rc::make_mut(&mut self.form)
+    }
+
     /// Whether the verdicts on systems side by side are shown. The class guesses first.
     pub fn shows_verdicts(&self) -> bool {
         self.shows_verdicts
@@ -114,7 +118,7 @@ impl LectureState {
 
             LectureCommand::ToggleBlank => self.blank = !self.blank,
             LectureCommand::Ask(prompt) => self.prompt = prompt.map(Rc::new),
-            LectureCommand::Form(change) => Rc::make_mut(&mut self.form).execute(change),
+            LectureCommand::Form(change) => self.form_mut().execute(change),
             LectureCommand::VerdictsShown(are_shown) => self.shows_verdicts = are_shown,
             LectureCommand::ShowSpeaker(is_open) => self.has_speaker = is_open,
         }
@@ -272,7 +276,7 @@ impl LectureState {
     pub(crate) fn change_run(&mut self, draft: Draft) {
         self.talk.shows_takeaway = false;
         self.talk.earlier = Vec::new();
-        Rc::make_mut(&mut self.form).execute(FormCommand::Edit(draft));
+        self.form_mut().execute(FormCommand::Edit(draft));
         self.close_prompt();
     }
 

@@ -5,8 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::use_store;
-use crate::texts::views::first_entry;
-use crate::ui::cluster::entry_texts::EntryId;
+use crate::ui::cluster::entry_texts::{EntryId, EntryLabel};
 use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::text_width::{bold_em, text_em};
@@ -117,10 +116,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         colour(term),
         (first < index).then_some("stack"),
         (!cell.committed).then_some("uncommitted"),
-        cell.label
-            .as_ref()
-            .filter(|(text, _)| !cell.is_command && text == first_entry())
-            .map(|_| "no-op"),
+        (cell.is_no_op && cell.label.is_some()).then_some("no-op"),
         cell.doomed.then_some("doomed"),
         props.is_subject.then_some("subject"),
     );
@@ -132,7 +128,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let middle = y + height / 2.0;
     html! {
         <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}
-            data-value={cell.label.as_ref().filter(|_| cell.is_command).map(|(text, _)| text.clone())}
+            data-value={cell.label.as_ref().filter(|_| cell.is_command).map(|(text, _)| text.to_string())}
             onclick={id.map(|it| props.on_entry.reform(move |_: MouseEvent| it))}>
             if !cell.committed { { part("paper", 0.0) } }
             if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
@@ -164,7 +160,7 @@ pub(super) fn sliding_copy(area: Area, distance: f64) -> Html {
 pub(super) fn text_length(cell: &Cell) -> f64 {
     cell.label
         .as_ref()
-        .map_or(0.0, |(text, size)| size * text_em(text))
+        .map_or(0.0, |(text, size)| size * text_em(&text.to_string()))
 }
 
 /// The text of a cell follows its term. Where the terms have no room, it stands in the middle.
@@ -180,7 +176,7 @@ fn texts(props: &LogCellProps, cell: &Cell, mark: Option<String>, y: f64, usual:
     let bold = cell
         .label
         .as_ref()
-        .map_or(0.0, |(text, size)| size * bold_em(text));
+        .map_or(0.0, |(text, size)| size * bold_em(&text.to_string()));
     let has_room =
         name.as_ref().map_or(0.0, end_of) + bold <= props.width + BOLD_OVERHANG_EM * font;
     let class = classes!(
@@ -201,9 +197,9 @@ fn texts(props: &LogCellProps, cell: &Cell, mark: Option<String>, y: f64, usual:
 }
 
 /// In a write such as `x←1`, the key is quieter than the value.
-fn command(text: &str) -> Html {
-    let Some((key, value)) = text.split_once('←') else {
-        return text.into();
+fn command(EntryLabel { key, value }: &EntryLabel) -> Html {
+    let Some(key) = key else {
+        return value.as_str().into();
     };
     html! {
         <>

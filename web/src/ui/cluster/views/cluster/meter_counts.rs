@@ -83,7 +83,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
                     .and(subject.written_key())
                     .is_some_and(|key| key.len() <= MAX_KEY_CHARS) =>
         {
-            keyed_value(entry, &known, MAX_KEY_CHARS, MAX_CHARS)
+            keyed_value(entry, &known, MAX_KEY_CHARS, MAX_CHARS).to_string()
         }
         _ => value(entry, &known, MAX_CHARS),
     };

@@ -200,7 +200,7 @@ fn cell(
                 <text class="number start" x={px(area.x + PADDING_EM * font)} dy="0.36em">{ id.term }</text>
                 <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))}
                     x={px(area.x + value_start_em(entry) * font)} dy="0.36em">
-                    { &value }
+                    { value.to_string() }
                 </text>
             </>
         },

@@ -7,7 +7,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::model::is_made_up;
 use crate::texts;
-use crate::ui::cluster::entry_texts::{keyed_value, spells, value};
+use crate::ui::cluster::entry_texts::{EntryLabel, keyed_value, value};
 use crate::words::KnownKeys;
 
 use super::super::text_width::text_em;
@@ -35,9 +35,9 @@ pub(super) fn label(
     named: &NamedEntries,
     known: &KnownKeys,
     key_chars: usize,
-) -> Option<String> {
+) -> Option<EntryLabel> {
     match Subject::of_entry(entry) {
-        Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
+        Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned().into()),
         subject if frame.is_background(&subject) => None,
         _ if is_made_up(entry) && !named.values.contains(&value(entry, known, MAX_NAMED_CHARS)) => {
             None
@@ -49,7 +49,10 @@ pub(super) fn label(
                 && !named.values.contains(&value(entry, known, MAX_NAMED_CHARS)) =>
         {
             let key = known.label(subject.written_key()?, MAX_VALUE_CHARS);
-            Some(format!("{key}←{}", value(entry, known, MAX_VALUE_CHARS)))
+            Some(EntryLabel {
+                key: Some(key),
+                value: value(entry, known, MAX_VALUE_CHARS),
+            })
         }
         _ if named.indexes.contains(&entry.index()) => {
             Some(keyed_value(entry, known, key_chars, MAX_NAMED_CHARS))
@@ -65,12 +68,12 @@ fn is_number(subject: &Subject) -> bool {
 }
 
 /// Whether a label is bold. If a text stresses more than `MAX_BOLD` values, none is bold, and only their rings highlight them.
-pub(super) fn is_bold(text: &str, named: &NamedEntries) -> bool {
+pub(super) fn is_bold(text: &EntryLabel, named: &NamedEntries) -> bool {
     named.stressed.len() <= MAX_BOLD && is_stressed(text, named)
 }
 
-pub(super) fn is_stressed(text: &str, named: &NamedEntries) -> bool {
-    named.stressed.iter().any(|value| spells(text, value))
+pub(super) fn is_stressed(text: &EntryLabel, named: &NamedEntries) -> bool {
+    named.stressed.contains(&text.value)
 }
 
 /// Where the value of a cell begins, in em from its left edge.
@@ -90,7 +93,7 @@ pub(super) fn label_em(
     let widths = entries.filter_map(|entry| {
         let text = label(frame, entry, named, known, key_chars)?;
         let weight = if is_bold(&text, named) { BOLD } else { 1.0 };
-        Some(value_start_em(entry) + text_em(&text) * weight + PADDING_EM + GAP_EM)
+        Some(value_start_em(entry) + text_em(&text.to_string()) * weight + PADDING_EM + GAP_EM)
     });
     widths.reduce(f64::max)
 }

@@ -89,7 +89,8 @@ fn log(layout: &Layout, node: &NodeFrame) -> Vec<Phrase> {
             &layout.focus.named,
             &layout.known_keys,
             layout.key_chars,
-        )?;
+        )?
+        .to_string();
         Some(phrase!(logs_view::EntryIs, index = column.first, value))
     }));
     if node.synced < last && !node.log.is_empty() {

@@ -272,8 +272,11 @@ fn request(payload: &Payload, known: &KnownKeys, key_chars: usize) -> Vec<String
         ],
         (subject, _) => {
             let whole = words::panel::subject(subject);
-            let verb = whole.split(' ').next().unwrap_or_default().to_owned();
-            vec![beginning(whole.as_bytes(), MAX_COMMAND_CHARS), verb]
+            let mut texts = vec![beginning(whole.as_bytes(), MAX_COMMAND_CHARS)];
+            if let Subject::Command(command) = subject {
+                texts.push(command.verb().to_owned());
+            }
+            texts
         }
     }
 }

@@ -13,6 +13,7 @@
 
 mod advancing;
 mod directions;
+mod first_step_of_write;
 mod hold;
 mod holding;
 mod outcomes;

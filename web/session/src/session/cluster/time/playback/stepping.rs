@@ -1,15 +1,16 @@
 //! Finds the next or the previous step, and animates the way there.
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::Micros;
 
 use glassraft_explanation::stop::{has_own_stops, horizon, next_stop, previous_stop};
 use glassraft_run::{Replay, Run, Search, SearchProgress, StepBy, StepKind};
 use glassraft_world::{Event, EventId};
 
 use crate::browser;
-use crate::model::CommandError;
+use crate::model::{ClientWrite, CommandError};
 
-use super::advancing::{begin_write, run_to_stop};
+use super::advancing::run_to_stop;
+use super::first_step_of_write::begin_write;
 use super::step_animation::{Glide, GlideTarget};
 use super::{Playback, Source};
 
@@ -102,16 +103,16 @@ impl Playback {
         )
     }
 
-    /// Sends a write, and shows the moment at which the leader appends it. If there is no leader, it waits for one first.
+    /// Sends a write, and shows what its recipient does with it. If there is no leader, it waits for one first.
     pub(crate) fn step_into_write(
         &mut self,
         source: &mut Source<'_>,
-        node: NodeId,
-        line: &str,
-    ) -> StepEnd {
-        begin_write(source.console, source.branches.run_mut(), node, line);
+        write: &ClientWrite,
+    ) -> Result<StepEnd, CommandError> {
+        begin_write(source.console, source.branches.run_mut(), write)
+            .map_err(CommandError::Write)?;
         let last = EventId(source.branches.run().trace().len().saturating_sub(1));
-        self.show_end_of_step(source, GlideTarget::Forward(StepKind::Change.into(), last))
+        Ok(self.show_end_of_step(source, GlideTarget::Forward(StepKind::Change.into(), last)))
     }
 
     /// Goes on with a search until it has ended or `over_budget` returns `true`.

@@ -7,11 +7,11 @@ use glassraft_explanation::story::{Stage, Topic};
 use glassraft_run::{Branches, Run};
 use glassraft_world::Setup;
 
-use crate::model::Speed;
+use crate::model::{ClientWrite, Speed};
 use crate::session::cluster::first_run::TEXTBOOK_SEEDS;
 use crate::session::cluster::time::pace::Pace;
 
-use super::advancing::begin_write;
+use super::first_step_of_write::begin_write;
 use super::step_animation::GlideTarget;
 use super::*;
 
@@ -200,14 +200,20 @@ fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
     assert!(bench.playback.is_live() && !bench.playback.is_gliding());
 }
 
+fn any_write() -> ClientWrite {
+    ClientWrite {
+        key: "k".to_owned(),
+        value: "dune".to_owned(),
+        node: None,
+    }
+}
+
 #[test]
 fn a_write_in_steps_waits_for_the_successor_of_a_paused_leader() {
     let mut bench = Bench::new();
     let paused = bench.playback.frame().leader().unwrap().node;
     bench.submit(&format!("pause {paused}"));
-    bench.with_source(|playback, source| {
-        playback.step_into_write(source, paused, "etcdctl put k dune")
-    });
+    bench.with_source(|playback, source| playback.step_into_write(source, &any_write()).unwrap());
     let events = bench.playback.frame().events;
     let (story, _) = bench.playback.stories(&bench.branches).around(events);
     let story = story.unwrap();
@@ -222,12 +228,7 @@ fn a_write_does_not_begin_among_the_stops_of_a_no_op() {
     while run.frame().leader().is_none() {
         run.step();
     }
-    begin_write(
-        &mut Console::new(),
-        &mut run,
-        NodeId::new(1).unwrap(),
-        "etcdctl put k dune",
-    );
+    begin_write(&mut Console::new(), &mut run, &any_write()).unwrap();
     let start = run.trace().len();
     run.advance(run.now() + 2_000_000);
     let after = |events| next_stop(&run, StepKind::Change.into(), events).unwrap();

@@ -6,7 +6,7 @@ use glassraft_explanation::narration::{Subject, writes_need_keys, writes_number}
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 
-use crate::ui::cluster::entry_texts::{keyed_value, value};
+use crate::ui::cluster::entry_texts::{EntryLabel, keyed_value, value};
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::words::KnownKeys;
 
@@ -89,7 +89,7 @@ impl Lettering {
             .map(|value| value.chars().count())
             .fold(TELLING_CHARS, usize::max);
         let shrunk = (usual * MIN_SHRUNK).max(self.least);
-        let width_em = |text: String| text_em(&text) + 0.3;
+        let width_em = |text: EntryLabel| text_em(&text.to_string()) + 0.3;
         let lacks_room = |entry: &&&LogEntry| {
             width_em(keyed_value(
                 entry,
@@ -120,36 +120,34 @@ impl Lettering {
     }
 
     /// The first of these texts that has room in a row, with the size of its letters.
-    pub(super) fn description(&self, row: &LogRow, choices: &[&str]) -> Option<(String, f64)> {
+    pub(super) fn description(&self, row: &LogRow, choices: &[&str]) -> Option<(EntryLabel, f64)> {
         let sizes = (self.smallest(row.font?), self.size);
         choices
             .iter()
-            .find_map(|&text| Some((text.to_owned(), self.font(text, sizes)?)))
+            .find_map(|&text| Some((text.to_owned().into(), self.font(text, sizes)?)))
     }
 
     /// The longest cut of an entry's command that has room in a row, with its font size.
-    pub(super) fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(String, f64)> {
+    pub(super) fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(EntryLabel, f64)> {
         row.font?;
         let mut cuts = (MIN_CHARS..=MAX_CHARS)
             .rev()
             .map(|chars| self.text(entry, chars));
         cuts.find_map(|cut| {
-            self.font(&cut, (self.size, self.size))
+            self.font(&cut.to_string(), (self.size, self.size))
                 .map(|font| (cut, font))
         })
     }
 
     /// The text of a command with so many characters of its value. A number without its key keeps the arrow, so that it is not taken for
     /// an index or a term.
-    fn text(&self, entry: &LogEntry, chars: usize) -> String {
+    fn text(&self, entry: &LogEntry, chars: usize) -> EntryLabel {
         if key_length(entry).is_some_and(|length| length < self.too_long_key) {
             return keyed_value(entry, &self.known_keys, WHOLE_KEY_CHARS, chars);
         }
-        let text = value(entry, &self.known_keys, chars);
-        if writes_number(&Subject::of_entry(entry)) {
-            format!("←{text}")
-        } else {
-            text
+        EntryLabel {
+            key: writes_number(&Subject::of_entry(entry)).then(String::new),
+            value: value(entry, &self.known_keys, chars),
         }
     }
 }

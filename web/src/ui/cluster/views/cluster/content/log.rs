@@ -6,7 +6,7 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{self, phrase};
-use crate::ui::cluster::entry_texts::is_doomed;
+use crate::ui::cluster::entry_texts::{EntryLabel, is_doomed};
 use crate::words;
 
 use super::lettering::Lettering;
@@ -21,9 +21,11 @@ pub(in crate::ui::cluster::views) struct Cell {
     /// The terms of the cell's entries, the oldest first. `None` stands for those that a snapshot has replaced.
     pub(in crate::ui::cluster::views) terms: Vec<Option<u64>>,
     /// The text and the size of its letters, if there is room for one.
-    pub(in crate::ui::cluster::views) label: Option<(String, f64)>,
+    pub(in crate::ui::cluster::views) label: Option<(EntryLabel, f64)>,
     /// Whether the text is a client's command, rather than a description.
     pub(in crate::ui::cluster::views) is_command: bool,
+    /// Whether the cell is the no-op entry with which a leader begins its term.
+    pub(in crate::ui::cluster::views) is_no_op: bool,
     /// Whether all of the cell's entries are drawn as committed.
     pub(in crate::ui::cluster::views) committed: bool,
     /// Whether all of the cell's entries are on disk.
@@ -64,12 +66,17 @@ pub(super) fn cell(
             _ => (lettering.command(row, entry), true),
         },
     };
+    let is_no_op = of == 1
+        && node
+            .entry(last)
+            .is_some_and(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)));
     let is_compacted = last < node.first_index;
     let contested = node.entry(first).zip(frame.leader());
     Some(Cell {
         terms: terms(node, first, last),
         label,
         is_command,
+        is_no_op,
         committed: is_compacted || last <= frame.shown_commit(node) || node.lacks_commit(),
         synced: is_compacted || last <= node.synced,
         doomed: contested

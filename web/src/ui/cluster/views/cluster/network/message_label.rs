@@ -57,6 +57,8 @@ pub(super) struct Label {
     pub(super) full: String,
     /// What the message says where its full text has no room.
     pub(super) short: String,
+    /// What the message says in a lesson that has yet to introduce indexes; `None` if its text has no index.
+    unnumbered: Option<String>,
 }
 
 impl Label {
@@ -78,7 +80,7 @@ impl Label {
             }
             // The consistency check of this AppendEntries is about to fail.
             MessageKind::Append if news.is_some() && lacks_previous_entry(frame, packet) => {
-                Self::plain(Look::Entries(None), flights::probe(packet.index))
+                Self::plain(Look::Entries(None), flights::probe(packet.index)).or_unnumbered("?")
             }
             MessageKind::Append if system != SystemKind::Raft && packet.commit > 0 => {
                 commit(packet.commit.into())
@@ -107,7 +109,8 @@ impl Label {
                 Look::Entries(None),
                 flights::snapshot(packet.index),
                 format!("#1–{}", packet.index),
-            ),
+            )
+            .or_unnumbered(texts::logs_view::snapshot()),
             MessageKind::ReadIndex => Self::new(
                 Look::Question,
                 flights::read_index_request(),
@@ -117,7 +120,8 @@ impl Label {
                 Look::Question,
                 flights::read_index(packet.index),
                 format!("#{}", packet.index),
-            ),
+            )
+            .or_unnumbered(flights::read_short()),
             MessageKind::LeaseRequest => Self::plain(Look::Question, flights::lease_request()),
             MessageKind::LeaseResponse => Self::plain(Look::Question, flights::lease()),
             MessageKind::TimeoutNow => Self::plain(Look::Vote, flights::timeout_now()),
@@ -146,15 +150,18 @@ impl Label {
 
     /// The label for a lesson that has yet to introduce the logs, and so their indexes.
     pub(super) fn without_index(self) -> Self {
-        let Some((before, rest)) = self.full.split_once('#') else {
-            return self;
-        };
-        let after = rest.trim_start_matches(|sign: char| sign.is_ascii_digit() || sign == '–');
-        let text = match self.look {
-            Look::Acknowledgement => "✓".to_owned(),
-            _ => format!("{before}{after}").trim().to_owned(),
-        };
-        Self::plain(self.look, text)
+        match self.unnumbered {
+            Some(text) => Self::plain(self.look, text),
+            None => self,
+        }
+    }
+
+    /// The same label, with what it says without its index.
+    fn or_unnumbered(self, text: &str) -> Self {
+        Self {
+            unnumbered: Some(text.to_owned()),
+            ..self
+        }
     }
 
     fn new(look: Look, full: impl Into<Phrase>, short: impl Into<Phrase>) -> Self {
@@ -162,6 +169,7 @@ impl Label {
             look,
             full: full.into().text(),
             short: short.into().text(),
+            unnumbered: None,
         }
     }
 
@@ -218,8 +226,8 @@ fn entries(frame: &Frame, packet: &Packet) -> Label {
     let look = Look::Entries(newest.map(LogEntry::term));
     let only = if first == last { newest } else { None };
     match only.and_then(|entry| entry_name(frame, entry)) {
-        Some(name) => Label::new(look, format!("{indexes} {name}"), indexes),
-        None => Label::plain(look, indexes),
+        Some(name) => Label::new(look, format!("{indexes} {name}"), indexes).or_unnumbered(&name),
+        None => Label::plain(look, indexes).or_unnumbered(""),
     }
 }
 
@@ -244,12 +252,15 @@ fn entry_name(frame: &Frame, entry: &LogEntry) -> Option<String> {
         .is_some_and(|key| key.len() <= MAX_KEY_CHARS);
     let names_key = is_short && !key_lengths(frame).is_empty();
     let key_chars = if names_key { MAX_KEY_CHARS } else { 0 };
-    Some(keyed_value(
-        entry,
-        &words::KnownKeys::of(frame),
-        key_chars,
-        MAX_VALUE_CHARS,
-    ))
+    Some(
+        keyed_value(
+            entry,
+            &words::KnownKeys::of(frame),
+            key_chars,
+            MAX_VALUE_CHARS,
+        )
+        .to_string(),
+    )
 }
 
 fn commit(index: u64) -> Label {
@@ -258,6 +269,7 @@ fn commit(index: u64) -> Label {
         flights::commit_up_to(index),
         flights::commit_short(),
     )
+    .or_unnumbered(flights::commit_short())
 }
 
 fn acknowledgement(index: u64) -> Label {
@@ -266,6 +278,7 @@ fn acknowledgement(index: u64) -> Label {
         flights::has_entry(index),
         format!("✓ #{index}"),
     )
+    .or_unnumbered("✓")
 }
 
 /// A message of Redis or ZooKeeper, or one of Consul's that is not a part of Raft. It has the name that its protocol gives it.
@@ -283,9 +296,11 @@ fn of_other_protocol(frame: &Frame, packet: &Packet, news: Option<News>) -> Labe
         _ => Look::Question,
     };
     match (look, frame.last_entry_in(packet)) {
-        (Look::Commit, Some(index)) => Label::new(look, format!("{name} #{index}"), name),
+        (Look::Commit, Some(index)) => {
+            Label::new(look, format!("{name} #{index}"), name).or_unnumbered(name)
+        }
         (Look::Acknowledgement, Some(index)) => {
-            Label::new(look, format!("{name} #{index}"), format!("✓ #{index}"))
+            Label::new(look, format!("{name} #{index}"), format!("✓ #{index}")).or_unnumbered("✓")
         }
         _ => Label::new(look, name, name.split(' ').next().unwrap_or(name)),
     }

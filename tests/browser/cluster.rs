@@ -169,6 +169,8 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
 fn a_node_says_what_a_click_does() -> Result<()> {
     with_page("click-action", START, |page| {
         page.leader_after(0)?;
+        // The first crash ends the hint at the leader.
+        page.click("node-2")?;
         let visible = "['.name', '.node-details text'].flatMap(part => [...document.querySelectorAll(`[data-testid=head-1] ${part}`)])
             .filter(text => getComputedStyle(text).display !== 'none').map(text => text.textContent).join(' ')";
         let label = "document.querySelector('[data-testid=\"node-1\"]').ariaLabel";
@@ -186,8 +188,10 @@ fn a_node_says_what_a_click_does() -> Result<()> {
             "document.querySelector('[data-testid=\"node-1\"]').focus()",
             &[],
         )?;
-        page.wait_for("the action", &format!("{visible} === 'n1 click: crash it'"))
-            .map(drop)
+        page.wait_for_text("click-cue", "Click to crash it")?;
+        let shown = page.session().eval(visible)?.to_string();
+        ensure!(shown.contains("term"), "{shown}");
+        Ok(())
     })
 }
 

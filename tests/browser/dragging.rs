@@ -131,20 +131,17 @@ fn dragging_nodes_partitions_and_heals_the_network() -> Result<()> {
 }
 
 #[test]
-fn a_dragged_node_shows_its_role_again_once_the_pointer_has_left() -> Result<()> {
+fn a_dragged_node_has_no_cue_once_the_pointer_has_left() -> Result<()> {
     with_page("drag-hint", START, |page| {
         page.leader_after(0)?;
         pause(page)?;
         drag(page, MOUSE, 2, AWAY, "cut n2 off")?;
         point(page, MOUSE[2], AWAY)?;
-        point(page, MOUSE[1], &node(4))?;
+        point(page, MOUSE[1], AWAY)?;
         press(page, "ArrowRight")?;
-        let hint = "document.querySelector('[data-testid=head-2] .click-action')";
-        page.wait_for(
-            "no hint",
-            &format!("getComputedStyle({hint}).display === 'none'"),
-        )
-        .map(drop)
+        page.two_frames()?;
+        ensure!(page.count("click-cue")? == 0);
+        Ok(())
     })
 }
 
@@ -164,13 +161,11 @@ fn a_tapped_node_shows_its_state_instead_of_what_a_click_does() -> Result<()> {
         // Chromium keeps the hover of a tap only sometimes, but always hovers what is below a resting pointer.
         point(page, MOUSE[1], &node(2))?;
         page.session().run("await testClock.paint()", &[])?;
-        let hint =
-            "document.querySelector('[data-testid=node-2]:hover ~ .head-texts .click-action')";
-        let display = page.wait_for(
+        page.wait_for(
             "the hovered node",
-            &format!("{hint} && getComputedStyle({hint}).display"),
+            "!!document.querySelector('[data-testid=node-2]:hover')",
         )?;
-        ensure!(display == "none", "the hint covers the node's state");
+        ensure!(page.count("click-cue")? == 0);
         Ok(())
     })
 }
@@ -181,7 +176,13 @@ fn a_cancelled_drag_changes_nothing() -> Result<()> {
     with_page("drag-cancelled", START, |page| {
         page.leader_after(0)?;
         pause(page)?;
-        for (escapes, end) in [(true, AWAY.to_owned()), (true, node(2)), (false, node(2))] {
+        let role = "[data-testid=head-2] .of-role".to_owned();
+        for (escapes, end) in [
+            (true, AWAY.to_owned()),
+            (true, node(2)),
+            (true, role),
+            (false, node(2)),
+        ] {
             drag(page, MOUSE, 2, AWAY, "cut n2 off")?;
             if escapes {
                 press(page, "Escape")?;

@@ -46,6 +46,7 @@ mod manual;
 mod moments;
 mod movements;
 mod navigation;
+mod node_clicks;
 mod one_file;
 mod opening;
 mod outcomes;

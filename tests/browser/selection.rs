@@ -40,14 +40,14 @@ fn the_panel_follows_a_selected_node_through_a_write_until_escape_returns_to_the
 }
 
 #[test]
-fn a_click_on_the_role_selects_a_node_without_crashing_it() -> Result<()> {
-    with_page("selected-role", "", |page| {
+fn a_click_on_the_dots_selects_a_node_without_crashing_it() -> Result<()> {
+    with_page("selected-dots", "", |page| {
         page.leader_after(0)?;
         for is_phone in [false, true] {
             if is_phone {
                 resize(page, PHONE)?;
             }
-            page.session().click("[data-testid=head-2] .of-role")?;
+            page.click("more-2")?;
             page.wait_for_text("menu", "Node n2")?;
             ensure!(page.attribute("node-2", "data-role")? != "crashed");
             let is_sheet = page

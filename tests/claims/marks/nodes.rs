@@ -177,16 +177,6 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
     ensure(has_term || !needs_term, || {
         format!("no term in {details:?}")
     })?;
-    let is_down = node.state == NodeState::Down;
-    for action in texts(element, ".click-action") {
-        let is_so = match action.as_str() {
-            "click:" => true,
-            "restart it" => is_down,
-            "crash it" => node.role().is_some(),
-            _ => false,
-        };
-        ensure(is_so, || format!("a click is said to do “{action}”"))?;
-    }
     Ok(())
 }
 

@@ -181,8 +181,8 @@ faulty-about = Diese Beschriftung sagt, was mit dem Rechner des Knotens nicht st
 # client = Client
 client = Client
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = Ein Client ist ein Programm, das Daten liest oder schreibt, wie ein Leser am Pult der Bibliothek. Sein Kasten zeigt die Antwort oder dass er darauf wartet, und eine Leitung führt zum gefragten Knoten.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Ein Client ist ein Programm, das Daten liest oder schreibt, wie ein Leser am Pult der Bibliothek, und ein Klick auf einen untätigen öffnet sein Formular. Sein Kasten zeigt die Antwort oder dass er darauf wartet, und eine Leitung führt zum gefragten Knoten.
 
 # client-forms = client, clients
 client-forms = Client, Clients

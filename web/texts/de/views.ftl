@@ -85,14 +85,11 @@ more-keys = + { $keys } Schlüssel
 # no-keys = The catalogs are empty.
 no-keys = Die Kataloge sind leer.
 
-# click = click:
-click = Klick:
+# crash = Click to crash it
+crash = Klicken, und er stürzt ab
 
-# crash = crash it
-crash = Absturz
-
-# restart = restart it
-restart = Neustart
+# restart = Click to restart it
+restart = Klicken, und er startet neu
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = Klick für Absturz, Pfeil ab zum Lesen oder Schreiben, Umschalt+Enter für mehr

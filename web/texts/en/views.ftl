@@ -65,9 +65,8 @@ more-keys = + { $keys ->
 no-keys = The catalogs are empty.
 
 # What a click on a node does, and the keys.
-click = click:
-crash = crash it
-restart = restart it
+crash = Click to crash it
+restart = Click to restart it
 crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 restart-hint = click to restart it, Shift+Enter for more
 

@@ -181,8 +181,8 @@ faulty-about = Esta etiqueta dice qué falla en la máquina del nodo. Un disco l
 # client = Client
 client = Cliente
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = Un cliente es un programa que lee o escribe datos, como un lector en el mostrador de la biblioteca. Su recuadro muestra la respuesta o que la está esperando, y un cable lleva al nodo al que preguntó.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Un cliente es un programa que lee o escribe datos, como un lector en el mostrador de la biblioteca, y un clic en uno inactivo abre su formulario. Su recuadro muestra la respuesta o que la está esperando, y un cable lleva al nodo al que preguntó.
 
 # client-forms = client, clients
 client-forms = cliente, clientes

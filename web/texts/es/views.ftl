@@ -88,14 +88,11 @@ more-keys = + { $keys ->
 # no-keys = The catalogs are empty.
 no-keys = Los catálogos están vacíos.
 
-# click = click:
-click = clic:
+# crash = Click to crash it
+crash = Haz clic para tumbarlo
 
-# crash = crash it
-crash = tumbar
-
-# restart = restart it
-restart = reiniciar
+# restart = Click to restart it
+restart = Haz clic para reiniciarlo
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = clic: tumbar, flecha abajo: leer o escribir, Mayús+Enter: más

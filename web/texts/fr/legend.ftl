@@ -181,8 +181,8 @@ faulty-about = Cette étiquette dit ce qui ne va pas sur l’ordinateur du nœud
 # client = Client
 client = Client
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = Un client est un programme qui lit ou écrit des données, tel un lecteur au guichet. Son cadre montre la réponse ou indique qu’il l’attend, et un fil mène au nœud qu’il a interrogé.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Un client est un programme qui lit ou écrit des données, tel un lecteur au guichet, et un clic sur un client inactif ouvre son formulaire. Son cadre montre la réponse ou indique qu’il l’attend, et un fil mène au nœud qu’il a interrogé.
 
 # client-forms = client, clients
 client-forms = client, clients

@@ -88,14 +88,11 @@ more-keys = + { $keys ->
 # no-keys = The catalogs are empty.
 no-keys = Les catalogues sont vides.
 
-# click = click:
-click = clic :
+# crash = Click to crash it
+crash = Cliquez pour le tuer
 
-# crash = crash it
-crash = le tuer
-
-# restart = restart it
-restart = redémarrer
+# restart = Click to restart it
+restart = Cliquez pour le redémarrer
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = clic pour le tuer, flèche bas pour lire ou écrire, Maj+Entrée pour le menu

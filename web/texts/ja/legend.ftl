@@ -181,8 +181,8 @@ faulty-about = このラベルは、ノードのコンピューターの異常�
 # client = Client
 client = クライアント
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = クライアントはデータを読み書きするプログラムで、窓口の利用者に当たります。枠には応答か待機中であることが表示され、配線が問い合わせ先のノードにつながります。
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = クライアントはデータを読み書きするプログラムで、窓口の利用者に当たり、何もしていないときにクリックするとフォームが開きます。枠には応答か待機中であることが表示され、配線が問い合わせ先のノードにつながります。
 
 # client-forms = client, clients
 client-forms = クライアント

@@ -85,14 +85,11 @@ more-keys = ほか{ $keys }キー
 # no-keys = The catalogs are empty.
 no-keys = カタログは空です。
 
-# click = click:
-click = クリックで
+# crash = Click to crash it
+crash = クリックするとクラッシュします
 
-# crash = crash it
-crash = クラッシュ
-
-# restart = restart it
-restart = 再起動
+# restart = Click to restart it
+restart = クリックすると再起動します
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = クリックでクラッシュ、下矢印キーで読み書き、Shift+Enterでその他の操作

@@ -181,8 +181,8 @@ faulty-about = Este rótulo diz o que há de errado com o computador do nó. Um 
 # client = Client
 client = Cliente
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = Um cliente é um programa que lê ou escreve dados, como um leitor no balcão da biblioteca. Sua caixa mostra a resposta ou que ele está à espera dela, e um fio leva ao nó que ele consultou.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Um cliente é um programa que lê ou escreve dados, como um leitor no balcão da biblioteca, e um clique em um cliente ocioso abre seu formulário. Sua caixa mostra a resposta ou que ele está à espera dela, e um fio leva ao nó que ele consultou.
 
 # client-forms = client, clients
 client-forms = cliente, clientes

@@ -88,14 +88,11 @@ more-keys = + { $keys ->
 # no-keys = The catalogs are empty.
 no-keys = Os catálogos estão vazios.
 
-# click = click:
-click = clique:
+# crash = Click to crash it
+crash = Clique para derrubá-lo
 
-# crash = crash it
-crash = derrubar
-
-# restart = restart it
-restart = reiniciar
+# restart = Click to restart it
+restart = Clique para reiniciá-lo
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = clique: derrubar, seta para baixo: ler ou escrever, Shift+Enter: mais

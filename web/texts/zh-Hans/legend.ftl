@@ -181,8 +181,8 @@ faulty-about = 这个标签说明节点所在的电脑出了什么问题。磁�
 # client = Client
 client = 客户端
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
-client-about = 客户端是读写数据的程序，好比服务台前的读者。它的方框显示答复或正在等待，一条连线通向它所询问的节点。
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk, and a click on an idle one opens its form. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = 客户端是读写数据的程序，好比服务台前的读者，空闲时点击它会打开表单。它的方框显示答复或正在等待，一条连线通向它所询问的节点。
 
 # client-forms = client, clients
 client-forms = 客户端

@@ -85,14 +85,11 @@ more-keys = + { $keys } 个键
 # no-keys = The catalogs are empty.
 no-keys = 目录都是空的。
 
-# click = click:
-click = 点击：
+# crash = Click to crash it
+crash = 点击让它崩溃
 
-# crash = crash it
-crash = 使其崩溃
-
-# restart = restart it
-restart = 使其重启
+# restart = Click to restart it
+restart = 点击让它重启
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 crash-hint = 点击使其崩溃，按向下键读写，按 Shift+Enter 查看更多

@@ -9,7 +9,7 @@ use glassraft_console::{ConsoleEntry, EntryId};
 use glassraft_explanation::knowledge::Knowledge;
 use glassraft_explanation::narration::{Caption, Situation};
 use glassraft_explanation::outcome::Standing;
-use glassraft_lessons::lesson::{Invitation, ViewKind};
+use glassraft_lessons::lesson::{Invitation, StudentAction, ViewKind};
 use glassraft_lessons::questions::WhatIf;
 use glassraft_run::check::Explanation;
 use glassraft_run::{
@@ -380,6 +380,12 @@ impl View {
         } else {
             None
         }
+    }
+
+    /// The invitation that a click on a node accepts. A power failure concerns every node.
+    pub fn invitation_at(&self, node: NodeId) -> Option<Invitation> {
+        self.invitation()
+            .filter(|it| it.node == node || it.student_action == StudentAction::PowerFailure)
     }
 
     /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.

@@ -260,12 +260,9 @@ impl Store {
     }
 }
 
-/// Turns a click on the node at which a lesson's invitation points into *Next*, which does what the invitation says.
+/// Turns a click on a node that a lesson's invitation concerns into *Next*, which does what the invitation says.
 fn as_invited(command: SessionCommand, view: &View) -> SessionCommand {
-    if view
-        .invitation()
-        .is_none_or(|invitation| command != SessionCommand::ToggleNode(invitation.node))
-    {
+    if !matches!(command, SessionCommand::ToggleNode(node) if view.invitation_at(node).is_some()) {
         return command;
     }
     if view

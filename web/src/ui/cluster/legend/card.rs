@@ -20,7 +20,7 @@ use super::list::reading_link;
 use super::placement::place;
 
 /// What a card avoids covering, because the user is likely to need it next.
-const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, \
+const IMPORTANT: &str = ".picture :is(.node, .chip, .value, .node-hint), .inspector, .quick-actions, \
     .client-form, .question, .lesson-buttons, .start-here, .node-reason, .reason-list";
 
 /// How the user has asked for an explanation.

@@ -26,8 +26,8 @@ const REST_MS: u32 = 700;
 const LEAVE_MS: u32 = 200;
 
 /// The elements on which a click already does something else.
-const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .opens-menu, .link-place, .fault-sign, \
-    .may-ask :is(.asks, [data-entry-term]), [data-testid^=catalog-]:is(.row *)";
+const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .link-place, .fault-sign, \
+    .card-head, .of-node, .first-click, .idle-client, .may-ask :is(.asks, [data-entry-term]), [data-testid^=catalog-]:is(.row *)";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ExplainerProps {
@@ -135,9 +135,10 @@ impl State {
     }
 
     fn explained_at(&self, target: &Element, trigger: Trigger) -> Option<Explained> {
-        // The picture is a part of an open answer, so a card that was not asked for must not cover it.
-        let has_answer = self.store.view().why.answer().is_some();
-        if has_answer && trigger != Trigger::Click && !target.has_attribute("data-mark") {
+        // An open answer and an invitation stand in the picture, so a card that was not asked for must not cover it.
+        let view = self.store.view();
+        let is_picture_needed = view.why.answer().is_some() || view.invitation().is_some();
+        if is_picture_needed && trigger != Trigger::Click && !target.has_attribute("data-mark") {
             return None;
         }
         let (mark, element) = mark_at(target, self.system())?;

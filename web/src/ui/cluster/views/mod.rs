@@ -72,6 +72,10 @@ use roles::RolesPicture;
 use sequence::SequencePicture;
 use switch::ViewSwitch;
 
+/// The buttons, the hints and what else only takes clicks, as a CSS selector. They are no part of an exported picture.
+pub(crate) const CONTROLS: &str =
+    ".dots, .head-dots, .node-hint, .way-back, .plot, .arrow-reach, .told-event";
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct ViewsProps {
     #[prop_or_default]
@@ -174,9 +178,9 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && shown == ViewKind::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                 } else if is_drawn && shown == ViewKind::Sequence {
-                    <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />
+                    <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true {open_menu} />
                 } else if is_drawn && is_network {
-                    <Mesh {size} on_point={on_point.clone()} />
+                    <Mesh {size} on_point={on_point.clone()} {open_menu} />
                 } else if is_drawn {
                     <ClusterPicture layout={layout.clone()} {glides} is_usable=true shows_all={props.shows_all}
                         {selected} {selected_node} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />

@@ -1,4 +1,4 @@
-//! What a node has in the Cluster and Logs views alike: its controls, and its highlight when a caption names it.
+//! What a node has in all views alike: its controls, and its highlight when a caption names it.
 
 use glassraft_base::NodeId;
 use yew::prelude::*;
@@ -77,6 +77,9 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
 }
 
 const DOTS_RADIUS_PX: f64 = 8.5;
+
+/// A smaller badge has no room for the button of its menu. A long press opens that, too.
+pub(super) const MENU_RADIUS_PX: f64 = 15.0;
 
 pub(super) const UPPER_RIGHT: (f64, f64) = (1.0, -1.0);
 

@@ -7,6 +7,7 @@ use crate::browser;
 use crate::model::Screen;
 use crate::session::{Store, View, use_store, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
+use crate::ui::cluster::views::CONTROLS;
 use crate::ui::exam::log_table::table_picture;
 use crate::ui::learn::experiment::chart_file;
 use crate::ui::shared::widgets::{Button, Section};
@@ -16,9 +17,6 @@ const DRAWING: &str = ".picture svg";
 
 /// The drawing of a table of logs, which the dialog shows because the editor has a grid of buttons instead.
 const TABLE: &str = ".shared-table svg";
-
-/// The buttons of the nodes and what else only takes clicks, which are no part of the picture.
-const CONTROLS: &str = ".dots, .way-back, .plot, .arrow-reach, .told-event";
 
 /// The size of the PNG picture relative to the page, so that it is sharp on a slide.
 const PNG_SCALE: u32 = 2;

@@ -12,7 +12,7 @@ use crate::session::pause_text;
 use crate::session::{LessonView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::cluster::rules::DecidingRule;
-use crate::ui::cluster::views::{DisplayKind, picture_or_chart};
+use crate::ui::cluster::views::{CONTROLS, DisplayKind, picture_or_chart};
 use crate::ui::learn::experiment::finish_trials;
 use crate::ui::teach::slide::SlideTexts;
 use crate::words;
@@ -22,9 +22,8 @@ use super::languages::{languages, send};
 /// How long the view has to stand still before phones get it, in ms.
 const SETTLED_MS: u32 = 120;
 
-/// The drawing, and the buttons in it.
+/// The drawing, as a CSS selector.
 const DRAWING: &str = ".for-phones .picture > div > svg";
-const CONTROLS: &str = ".dots";
 
 /// The view on a phone.
 const SIZE: Size = Size {

@@ -1,22 +1,26 @@
-//! The head of a node's card, which its role fills. A click on the node's shape crashes or restarts it, and one on the rest of the head
-//! opens its menu.
+//! The head of a node's card, which its role fills. A click anywhere on it crashes or restarts the node, except on the button that opens
+//! the node's menu.
 
 use glassraft_base::{NodeId, Role};
-use icondata_lu::{LuEllipsis, LuEllipsisVertical};
+use icondata_lu::LuEllipsis;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
 use crate::ui::cluster::views::appearance::NodeAppearance;
-use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::node_and_message_shapes::{Crown, crowned_shape};
 use crate::ui::shared::widgets::{drawn_icon, px};
 
 use super::layout::Layout;
 use super::measures::{Details, corner};
-use super::node_label::{DOTS_RADII, NodeLabel};
+use super::node_label::NodeLabel;
 
-/// The size of the three dots in a narrow card.
-const SMALL_DOTS_PX: f64 = 12.0;
+/// The space between the outline of the menu's button and the edge of the area that takes its clicks.
+const BUTTON_INSET_PX: f64 = 3.0;
+
+/// The size of the three dots, as a part of the button's shorter side.
+const DOTS_SHARE: f64 = 0.58;
 
 /// The corners of a diamond reach further than the other shapes, so it is drawn smaller.
 const DIAMOND_SHARE: f64 = 0.91;
@@ -57,58 +61,57 @@ impl CardHead<'_> {
         html! { <>{ crowned_shape(self.shape, radius, Crown::Inside) }{ self.label.name(has_crown, measures) }</> }
     }
 
-    /// The role and the term, which follow the node so that a style can replace them while it is pointed at. Screen readers get them from
-    /// the node.
-    pub(super) fn texts(&self, onclick: Option<Callback<MouseEvent>>) -> Html {
-        html! {
-            <g class={classes!("head-texts", onclick.is_some().then_some("opens-menu"))} aria-hidden="true" {onclick}>
-                { self.label.details(self.look) }
-            </g>
-        }
+    /// The role and the term. Screen readers get them from the node.
+    pub(super) fn texts(&self) -> Html {
+        self.label.details(self.look)
     }
 
-    /// What lies behind the node: the colour of its role, and the sign of its menu.
-    pub(super) fn background(&self, onclick: Option<Callback<MouseEvent>>) -> Option<Html> {
-        let id = self.look.node;
-        let center = self.layout.center(id.index())?;
-        let head = self.layout.head(id.index())?;
-        let area = Area {
-            x: head.x - center.x,
-            y: head.y - center.y,
-            ..head
-        };
-        let dots = onclick.is_some().then(|| self.dots(id, area));
+    /// What lies behind the node, in the colour of its role.
+    pub(super) fn background(&self) -> Option<Html> {
+        let area = self.around_node(self.layout.head(self.look.node.index())?)?;
         Some(html! {
-            <g class={classes!("head-area", onclick.is_some().then_some("opens-menu"))} aria-hidden="true" {onclick}>
+            <g aria-hidden="true">
                 <path class="head-fill" d={outline(area)} />
                 <path class="card-line" d={format!("M{} {}h{}", px(area.x), px(area.bottom()), px(area.width))} />
-                { dots }
             </g>
         })
     }
 
-    /// The sign that the head opens a menu. It ends the line of the term, or stands in the corner of a narrow card.
-    fn dots(&self, id: NodeId, head: Area) -> Html {
-        let (icon, size, y) = match self.layout.measures.details {
-            Details::Beside => (
-                LuEllipsis,
-                DOTS_RADII * self.layout.measures.radius,
-                head.bottom() - head.height / 3.0,
-            ),
-            _ => (
-                LuEllipsisVertical,
-                SMALL_DOTS_PX,
-                head.y + 0.8 * SMALL_DOTS_PX,
-            ),
-        };
-        let middle = Point::new(head.right() - 0.62 * size, y);
-        html! {
-            <g class="head-dots" data-testid={format!("more-{}", id.number())}>
-                <circle class="reach" cx={px(middle.x)} cy={px(middle.y)} r={px(size / 2.0)} />
-                { drawn_icon(icon, (middle.x, middle.y), 0.85 * size) }
+    /// The button that opens the menu. Keyboard users open it from the node itself.
+    pub(super) fn menu_button(&self, onclick: Callback<MouseEvent>) -> Option<Html> {
+        let id = self.look.node;
+        let area = self.around_node(self.layout.menu_button(id.index())?)?;
+        let middle = area.middle();
+        let side = area.width.min(area.height);
+        let body = Area::around(
+            middle,
+            area.width - 2.0 * BUTTON_INSET_PX,
+            side - 2.0 * BUTTON_INSET_PX,
+        );
+        Some(html! {
+            <g class="head-dots" data-testid={format!("more-{}", id.number())} aria-hidden="true" {onclick}>
+                <rect class="reach" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} />
+                <rect class="dots-body" x={px(body.x)} y={px(body.y)} width={px(body.width)} height={px(body.height)} rx="6" />
+                { drawn_icon(LuEllipsis, (middle.x, middle.y), DOTS_SHARE * side) }
             </g>
-        }
+        })
     }
+
+    /// An area of the view, measured from the centre of the node.
+    fn around_node(&self, area: Area) -> Option<Area> {
+        let center = self.layout.center(self.look.node.index())?;
+        Some(Area {
+            x: area.x - center.x,
+            y: area.y - center.y,
+            ..area
+        })
+    }
+}
+
+/// The node whose head contains an element.
+pub(super) fn node_of_head(element: &Element) -> Option<NodeId> {
+    let head = element.closest("[data-head]").ok()??;
+    NodeId::new(head.get_attribute("data-head")?.parse().ok()?)
 }
 
 /// A rectangle whose upper corners are as round as those of its card.

@@ -20,6 +20,7 @@ use crate::ui::cluster::views::display::drawn_size;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::shared::widgets::px;
 
+use super::card_head::node_of_head;
 use super::layout::Layout;
 
 /// A pointer that moves less than this has clicked.
@@ -124,19 +125,14 @@ fn order(layout: &Layout, node: NodeId, alone: Option<Point>) -> Vec<NodeId> {
     placed.into_iter().map(|(_, each)| each).collect()
 }
 
-/// The node of the picture that an event is aimed at.
-fn node_at(event: &Event, picture: &Element) -> Option<NodeId> {
+/// The node of the picture at which an event is aimed, if it hits this part of the node's head.
+fn node_at(event: &Event, picture: &Element, part: &str) -> Option<NodeId> {
     let target = event.target_dyn_into::<Element>()?;
-    let node = target
-        .closest(".node")
-        .ok()?
-        .filter(|found| picture.contains(Some(found)))?;
-    NodeId::new(
-        node.get_attribute("data-testid")?
-            .strip_prefix("node-")?
-            .parse()
-            .ok()?,
-    )
+    let hit = target.closest(part).ok()??;
+    if !picture.contains(Some(&hit)) {
+        return None;
+    }
+    node_of_head(&hit)
 }
 
 /// The gesture after an event. Events that belong to a drag reach nothing else.
@@ -165,7 +161,8 @@ fn advance(gesture: Gesture, event: &Event, picture: &Element) -> Gesture {
             .is_some_and(|key| key.key() == "Escape")
     };
     match (event.type_().as_str(), gesture) {
-        ("pointerdown", _) => node_at(event, picture)
+        // Only the shape starts a drag, so that a finger can scroll from the rest of the head, and an unsteady click cuts nothing off.
+        ("pointerdown", _) => node_at(event, picture, ".node")
             .filter(|_| pointer.is_some_and(|down| down.is_primary() && down.button() == 0))
             .map_or(Gesture::Idle, |node| Gesture::Pressed(node, point())),
         ("pointermove", Gesture::Pressed(_, start)) if distance(start, point()) < SLACK_PX => {
@@ -179,7 +176,9 @@ fn advance(gesture: Gesture, event: &Event, picture: &Element) -> Gesture {
         ("keydown", Gesture::Dragging(..)) if is_escape() => swallow(Gesture::Ended),
         ("pointerup" | "pointercancel" | "contextmenu", Gesture::Dragging(..)) => Gesture::Ended,
         ("pointerup" | "pointercancel" | "contextmenu", Gesture::Pressed(..)) => Gesture::Idle,
-        ("click", Gesture::Ended) if node_at(event, picture).is_some() => swallow(Gesture::Idle),
+        ("click", Gesture::Ended) if node_at(event, picture, ".card-head").is_some() => {
+            swallow(Gesture::Idle)
+        }
         _ => gesture,
     }
 }

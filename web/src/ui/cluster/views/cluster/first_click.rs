@@ -1,12 +1,13 @@
-//! The label that invites the user to the first click. The first crash removes it for good.
+//! The label that invites the user to the first click, and takes that click too. The first crash removes it for good.
 
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
 use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::use_view;
+use crate::session::{SessionCommand, use_store, use_view};
 use crate::ui::cluster::views::messages_in_flight::is_quiet;
 use crate::{browser, texts, words};
 
@@ -17,12 +18,12 @@ use super::node_hint::{FreePlaces, node_hint};
 /// The key in local storage that says that a node was crashed before.
 const DONE_KEY: &str = "glassraft.first-click";
 
-/// Whether the user has never crashed a node, and could do so now.
+/// The leader, if the user has never crashed a node and could do so now.
 #[hook]
-fn use_first_click() -> bool {
+pub(super) fn use_hinted_leader() -> Option<NodeId> {
     let is_done = use_state_eq(|| browser::stored(DONE_KEY).is_some());
     let has_crashed = use_view(|view| view.frame.nodes.iter().any(|node| node.role().is_none()));
-    let is_possible = use_view(|view| {
+    let leader = use_view(|view| {
         let throttled = &view.throttled;
         let is_explained = throttled.explanation.is_some();
         let is_guided = throttled.lesson.is_some()
@@ -32,7 +33,10 @@ fn use_first_click() -> bool {
             || view.can_skip();
         let is_free = !is_guided && view.report().is_none() && !is_explained;
         let has_room = !view.view_choice.has_enlarged_catalogs();
-        is_free && has_room && view.page == PageView::Full && view.frame.leader().is_some()
+        let is_possible =
+            is_free && has_room && view.page == PageView::Full && view.seen_by().is_none();
+        let leader = view.frame.leader()?;
+        (is_possible && !has_meter(view, leader)).then_some(leader.node)
     });
     {
         let is_done = is_done.clone();
@@ -43,7 +47,11 @@ fn use_first_click() -> bool {
             }
         });
     }
-    is_possible && !*is_done && !has_crashed
+    if *is_done || has_crashed {
+        None
+    } else {
+        leader
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -54,14 +62,9 @@ pub(super) struct FirstClickProps {
 /// The label stands below the leader, or above it if its column is too small. It gives way to a meter, and there to messages.
 #[component]
 pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
-    let is_wanted = use_first_click();
-    let idle = use_view(move |view| {
-        let leader = view
-            .frame
-            .leader()
-            .filter(|node| is_wanted && !has_meter(view, node))?;
-        Some((leader.node.index(), view.setup.system, is_quiet(view)))
-    });
+    let store = use_store();
+    let leader = use_hinted_leader();
+    let idle = use_view(move |view| Some((leader?, view.setup.system, is_quiet(view))));
     let label = idle.and_then(|(leader, system, has_free_band)| {
         let lines = [
             words::systems::first_click(system, browser::is_touch_screen()),
@@ -71,9 +74,9 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
             below: true,
             above: has_free_band,
         };
-        node_hint(&props.layout, leader, lines, free)
+        let hint = node_hint(&props.layout, leader.index(), lines, free)?;
+        let onclick = store.on_click(SessionCommand::ToggleNode(leader));
+        Some(html! { <g class="first-click" data-testid="first-click" {onclick}>{ hint }</g> })
     });
-    html! {
-        <g>if let Some(label) = label { <g class="first-click" data-testid="first-click">{ label }</g> }</g>
-    }
+    html! { <g>{ label }</g> }
 }

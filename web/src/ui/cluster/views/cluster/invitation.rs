@@ -31,27 +31,26 @@ pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
         };
         Some((invitation.node, lines(invitation), free))
     });
-    let node = offered.as_ref().map(|(node, ..)| node.number().to_string());
     let label = offered.and_then(|(node, [what, why], free)| {
-        node_hint(&props.layout, node.index(), [&what, &why], free)
-    });
-    let onclick = store.on_click(SessionCommand::NextPause);
-    let onkeydown = move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            store.send(SessionCommand::NextPause);
-        }
-    };
-    html! {
-        <g>
-            if let Some(label) = label {
-                <g class="invitation" role="button" tabindex="0" data-testid="invitation" data-node={node} {onclick} {onkeydown}>
-                    { label }
-                </g>
+        let hint = node_hint(&props.layout, node.index(), [&what, &why], free)?;
+        // The store turns a click on an invited node into what the invitation says.
+        let accept = store.on(move |()| SessionCommand::ToggleNode(node));
+        let onclick = accept.reform(|_: MouseEvent| ());
+        let onkeydown = move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                event.stop_propagation();
+                accept.emit(());
             }
-        </g>
-    }
+        };
+        Some(html! {
+            <g class="invitation" role="button" tabindex="0" data-testid="invitation" data-node={node.number().to_string()}
+                {onclick} {onkeydown}>
+                { hint }
+            </g>
+        })
+    });
+    html! { <g>{ label }</g> }
 }
 
 /// The lesson's invitation, which appears only once its question has a guess.

@@ -88,6 +88,16 @@ pub(super) const BAND_HEAD_PX: f64 = 2.5;
 /// The distance from the edge of a card to the centre of its node, in radii.
 const CARD_EDGE_RADII: f64 = 1.3;
 
+/// The least width and height of the button that opens a node's menu, which a finger has to hit.
+pub(super) const MIN_MENU_BUTTON_PX: f64 = 24.0;
+
+/// The width of that button as a part of the column's width, and its largest width in the smallest letters.
+const MENU_BUTTON_SHARE: f64 = 0.16;
+const MAX_MENU_BUTTON_EM: f64 = 3.0;
+
+/// The width that a node's shape needs beside that button, in radii.
+pub(super) const SHAPE_WIDTH_RADII: f64 = 2.3;
+
 /// From this height on, a phone's picture has a line for the roles, however small its nodes are.
 const PHONE_HEIGHT_FOR_ROLES_PX: f64 = 220.0;
 
@@ -130,6 +140,9 @@ pub(super) struct Measures {
     /// The number of lanes in the band.
     pub(super) lanes: usize,
     pub(super) details: Details,
+    /// The side of the square button that opens a node's menu; `None` if a card is too narrow to have it beside the node, so that it
+    /// gets a row at the bottom of the head.
+    pub(super) menu_button: Option<f64>,
     /// The radius of a node.
     pub(super) radius: f64,
     /// The least height of the meter below a leader.
@@ -199,10 +212,18 @@ impl Measures {
             column / least,
             proportions.has_line_for_role() || is_projector || names_roles,
         );
-        let largest_radius = match details {
+        let mut largest_radius = match details {
             Details::Beside => column * MAX_RADIUS_BESIDE_SHARE,
             _ => (column * MAX_RADIUS_ABOVE_SHARE).min(MAX_RADIUS_ABOVE_EM * unit),
         };
+        let button =
+            (column * MENU_BUTTON_SHARE).clamp(MIN_MENU_BUTTON_PX, MAX_MENU_BUTTON_EM * least);
+        let radius_beside_button = (column - button) / SHAPE_WIDTH_RADII;
+        // A smaller shape would have no room for its name.
+        let has_room_for_button = radius_beside_button >= least;
+        if has_room_for_button {
+            largest_radius = largest_radius.min(radius_beside_button);
+        }
         let has_status = proportions.meter > STATUS_EM;
         let has_usual_log = log_rows >= USUAL.log_rows;
         let is_roomy = has_usual_log && zoom > 1.0;
@@ -231,6 +252,7 @@ impl Measures {
             lanes: proportions.lanes,
             is_roomy,
             details,
+            menu_button: has_room_for_button.then_some(button),
             radius: (proportions.radius * unit).min(largest_radius),
             meter: proportions.meter * unit,
             status: if has_status {
@@ -281,10 +303,14 @@ impl Measures {
 
     /// The distance from the centre of a node to the bottom of its card's head.
     pub(super) fn foot(&self) -> f64 {
-        match self.details {
+        let end_of_texts = match self.details {
             Details::Beside | Details::Neither => self.head(),
             Details::OneLineBelow => self.below(1.0) + BELOW_TEXT_PX,
             Details::TwoLinesBelow => self.below(2.0) + BELOW_TEXT_PX,
+        };
+        match self.menu_button {
+            Some(_) => end_of_texts,
+            None => end_of_texts + MIN_MENU_BUTTON_PX,
         }
     }
 

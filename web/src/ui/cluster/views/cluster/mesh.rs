@@ -13,10 +13,12 @@ use glassraft_world::{EventId, MAX_NODES, Service, SystemKind, Topology};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::model::MenuTarget;
+use crate::session::{View, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
 use crate::texts::{phrase, workloads};
 use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::node_controls::NodeControls;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
@@ -53,6 +55,7 @@ pub(in crate::ui::cluster::views) struct MeshProps {
     pub(in crate::ui::cluster::views) size: Size,
     /// Called with the message under the pointer.
     pub(in crate::ui::cluster::views) on_point: Callback<Option<EventId>>,
+    pub(in crate::ui::cluster::views) open_menu: Callback<MenuTarget>,
 }
 
 /// What a test that has ended has measured.
@@ -133,21 +136,19 @@ pub(in crate::ui::cluster::views) fn Mesh(props: &MeshProps) -> Html {
                 workloads::seconds(seconds(later.took_us, 2)).text(),
             ),
         };
-        let pressed = store.clone();
         let radius = places.radius;
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if ["Enter", " "].contains(&&*event.key()) {
-                event.prevent_default();
-                event.stop_propagation();
-                pressed.send(SessionCommand::ToggleNode(id));
-            }
-        });
+        let NodeControls {
+            onclick,
+            onkeydown,
+            oncontextmenu,
+            ..
+        } = NodeControls::new(&store, id, &props.open_menu);
         let font = (radius * 0.55).max(11.0);
         Some(html! {
             <g key={id.number()} class={classes!("mesh-node", class)} transform={format!("translate({x:.1} {y:.1})")}
                 role="button" tabindex="0"
                 data-testid={format!("mesh-{id}")} data-state={class} aria-label={name.text()} {onkeydown}
-                onclick={store.on_click(SessionCommand::ToggleNode(id))}>
+                {onclick} {oncontextmenu}>
                 <title>{ name.text() }</title>
                 <circle r={px(radius)} />
                 <text class="name" dy={if below.is_empty() { "0.35em" } else { "0" }} font-size={px(font)}>{ id.to_string() }</text>

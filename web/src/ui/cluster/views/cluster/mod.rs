@@ -15,7 +15,7 @@
 //! | wires, messages and clients | [`network`] |
 //! | partitions | [`partition`], [`drag`] |
 //! | what one node knows | [`seen_by_node`] |
-//! | notices and help | [`first_click`], [`invitation`], [`node_hint`], [`broken_rules`], [`legend`] |
+//! | notices and help | [`first_click`], [`invitation`], [`click_cue`], [`node_hint`], [`broken_rules`], [`legend`] |
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
 //! | a real cluster | [`member_health`] |
 
@@ -27,6 +27,7 @@ mod catalog_browsing;
 mod catalog_footer;
 mod catalog_table;
 mod catalog_value;
+mod click_cue;
 mod column;
 mod content;
 mod drag;

@@ -1,4 +1,4 @@
-//! A node. A click crashes or restarts it.
+//! A node. A click on the head of its card crashes or restarts it.
 
 use std::rc::Rc;
 
@@ -59,8 +59,17 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             *names_only,
         ),
     };
-    let mut label = NodeLabel::new(&look, role, term, layout);
-    label.toggles = toggles;
+    let label = NodeLabel::new(&look, role, term, layout);
+    let mut said = description(
+        &look,
+        voice,
+        system,
+        &label,
+        (cut_off_with(layout, id), catalog),
+    );
+    if toggles {
+        said.extend(words::views::click_hint(look.state).map(str::to_owned));
+    }
     let shape = match look.state {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
@@ -71,7 +80,6 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         oncontextmenu,
         onmore,
     } = NodeControls::new(&store, id, open_menu);
-    let onmore = (!named.hides_logs).then_some(onmore);
     let head = CardHead {
         look: &look,
         shape,
@@ -79,30 +87,29 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         layout,
     };
     html! {
-        <g class={classes!(head.classes(), "at-node")} data-testid={format!("head-{}", id.number())}
-            transform={format!("translate({:.1} {:.1})", center.x, center.y)} {oncontextmenu}>
-            { head.background(onmore.clone()) }
+        <g class={classes!(head.classes(), "at-node")} data-testid={format!("head-{}", id.number())} data-head={id.number().to_string()}
+            transform={format!("translate({:.1} {:.1})", center.x, center.y)} {onclick} {oncontextmenu}>
+            { head.background() }
             <g class={classes!("node", look.state_name(), look.outdated.then_some("outdated"))} tabindex="0" role="button"
-                aria-label={screen_reader_label(&look, voice, system, &label, (cut_off_with(layout, id), catalog))}
+                aria-label={texts::series(said).text()}
                 data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
                 data-term={look.term.to_string()} data-commit={look.commit.to_string()}
-                data-applied={look.applied.to_string()} data-last={look.last.to_string()}
-                {onclick} {onkeydown}>
+                data-applied={look.applied.to_string()} data-last={look.last.to_string()} {onkeydown}>
                 { head.node() }
             </g>
-            { head.texts(onmore) }
+            { head.texts() }
+            { head.menu_button(onmore) }
         </g>
     }
 }
 
 /// Whether a click crashes or restarts the node, and does nothing else that a lesson has invited the learner to.
 fn toggles(view: &View, id: NodeId) -> bool {
-    view.invitation().is_none_or(|it| {
-        it.node != id
-            || matches!(
-                it.student_action,
-                StudentAction::Crash | StudentAction::Restart
-            )
+    view.invitation_at(id).is_none_or(|it| {
+        matches!(
+            it.student_action,
+            StudentAction::Crash | StudentAction::Restart
+        )
     })
 }
 
@@ -172,13 +179,13 @@ fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
 }
 
 /// Describes a node for screen readers, starting with its visible text.
-fn screen_reader_label(
+fn description(
     look: &NodeAppearance,
     voice: Voice,
     system: SystemKind,
     label: &NodeLabel,
     (side, catalog): (Option<String>, &str),
-) -> String {
+) -> Vec<String> {
     let has_role = system != SystemKind::Maelstrom || look.reports_role;
     let mut said = vec![label.texts().join(" ")];
     let state = words::views::role(voice, system, look.state);
@@ -192,10 +199,5 @@ fn screen_reader_label(
         said.extend((!catalog.is_empty()).then(|| catalog.to_owned()));
         said.push(words::views::spoken_log(system, look.facts()));
     }
-    said.extend(
-        words::views::click_hint(look.state)
-            .filter(|_| label.toggles)
-            .map(str::to_owned),
-    );
-    texts::series(said).text()
+    said
 }

@@ -15,6 +15,12 @@ const FONTS_PX: (f64, f64) = (12.0, 15.0);
 const HEIGHT_EM: f64 = 2.8;
 const TIP_PX: f64 = 8.0;
 
+/// The radius of the label's corners.
+const CORNER_PX: f64 = 9.0;
+
+/// The least distance from the middle of the tip to an end of the label, at which the tip is clear of the corner.
+const TIP_MARGIN_PX: f64 = TIP_PX + CORNER_PX / 2.0;
+
 /// The height of a label that has only one line.
 const LOW_HEIGHT_EM: f64 = 1.5;
 
@@ -41,7 +47,7 @@ pub(super) fn node_hint(
         None
     };
     if place.is_none() && free.above {
-        place = above(layout, node, width_em, HEIGHT_EM);
+        place = above(layout, node, width_em * FONTS_PX.0, HEIGHT_EM * FONTS_PX.0);
     }
     if let Some((area, tip)) = place {
         let Point { x, y } = area.middle();
@@ -61,28 +67,34 @@ pub(super) fn node_hint(
         return None;
     }
     // Two lines would cover the node.
-    let (area, tip) = above(
-        layout,
-        node,
-        bold_em(lines[0]) + bold_em(lines[1]) + 1.0,
-        LOW_HEIGHT_EM,
-    )?;
-    let Point { x, y } = area.middle();
-    Some(label(
-        area,
-        tip,
-        FONTS_PX.0,
-        html! {
-            <text x={px(x)} y={px(y)} dy="0.36em"><tspan class="what">{ lines[0] }</tspan>{ " " }{ lines[1] }</text>
-        },
-    ))
+    let words = html! { <><tspan class="what">{ lines[0] }</tspan>{ " " }{ lines[1] }</> };
+    let width_em = bold_em(lines[0]) + bold_em(lines[1]);
+    line_above(layout, node, words, width_em, FONTS_PX.0)
 }
 
-fn label(area: Area, tip: Point, font: f64, words: Html) -> Html {
+/// Draws a few words above the node with this index; `None` if they have no room.
+pub(super) fn cue(layout: &Layout, node: usize, text: &str) -> Option<Html> {
+    let font = FONTS_PX.0.max(layout.measures.least);
+    line_above(layout, node, html! { { text } }, bold_em(text), font)
+}
+
+fn line_above(layout: &Layout, node: usize, words: Html, width_em: f64, font: f64) -> Option<Html> {
+    let (area, tip) = above(layout, node, (width_em + 1.0) * font, LOW_HEIGHT_EM * font)?;
+    let Point { x, y } = area.middle();
+    let line = html! { <text x={px(x)} y={px(y)} dy="0.36em">{ words }</text> };
+    Some(label(area, tip, font, line))
+}
+
+/// Draws a label whose tip is as close to the point `aim` of its upper or lower edge as the corners allow.
+fn label(area: Area, aim: Point, font: f64, words: Html) -> Html {
+    let x = aim
+        .x
+        .min(area.right() - TIP_MARGIN_PX)
+        .max(area.x + TIP_MARGIN_PX);
     html! {
         <g class="node-hint" font-size={px(font)}>
-            <path d="M0-1 1 0 0 1-1 0z" transform={format!("translate({:.1} {:.1}) scale({TIP_PX})", tip.x, tip.y)} />
-            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="9" />
+            <path d="M0-1 1 0 0 1-1 0z" transform={format!("translate({x:.1} {:.1}) scale({TIP_PX})", aim.y)} />
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(CORNER_PX)} />
             { words }
         </g>
     }
@@ -95,14 +107,17 @@ fn below(layout: &Layout, node: usize, width_em: f64) -> Option<(Area, Point)> {
         .min((room.height + 2.0 - TIP_PX) / HEIGHT_EM)
         .min(FONTS_PX.1);
     let tip = Point::new(layout.center(node)?.x, room.y + TIP_PX - 2.0);
-    let middle = Point::new(room.middle().x, tip.y + HEIGHT_EM * font / 2.0);
     let width = room.width.min((width_em + 0.4) * font);
+    // In a wide card, the node is far from the middle.
+    let x = tip
+        .x
+        .min(room.right() - width / 2.0)
+        .max(room.x + width / 2.0);
+    let middle = Point::new(x, tip.y + HEIGHT_EM * font / 2.0);
     (font >= FONTS_PX.0).then(|| (Area::around(middle, width, HEIGHT_EM * font), tip))
 }
 
-fn above(layout: &Layout, node: usize, width_em: f64, height_em: f64) -> Option<(Area, Point)> {
-    let width = width_em * FONTS_PX.0;
-    let height = height_em * FONTS_PX.0;
+fn above(layout: &Layout, node: usize, width: f64, height: f64) -> Option<(Area, Point)> {
     let card = layout.row_of(node)?.card;
     let bottom = (card - TIP_PX).max(height);
     if bottom > card {

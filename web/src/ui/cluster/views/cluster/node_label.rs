@@ -6,7 +6,6 @@ use crate::model::DisplayState;
 use crate::ui::cluster::views::appearance::{NodeAppearance, term_class};
 use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::px;
-use crate::{texts, words};
 
 use super::layout::Layout;
 use super::measures::{Details, Measures};
@@ -30,8 +29,8 @@ const HALF_LEADING: f64 = 0.62;
 /// The space between a text and the edge of its card.
 const MARGIN_PX: f64 = 4.0;
 
-/// The width that the three dots take from the line of the term, in radii of the node.
-pub(super) const DOTS_RADII: f64 = 0.85;
+/// How far a text may reach into the area of the menu's button, whose outline is further inside.
+const BUTTON_OVERLAP_PX: f64 = 2.0;
 
 /// The part of its estimated width that a condensed text keeps. One that would need more condensing is left out.
 const MIN_CONDENSED: f64 = 0.8;
@@ -56,8 +55,6 @@ pub(super) struct NodeLabel {
     name: String,
     role: Option<Line>,
     term: Option<Line>,
-    /// Whether a click crashes or restarts the node. It does not while a lesson invites the learner to do something else there.
-    pub(super) toggles: bool,
 }
 
 impl NodeLabel {
@@ -97,7 +94,6 @@ impl NodeLabel {
             name: look.node.to_string(),
             role,
             term,
-            toggles: true,
         }
     }
 
@@ -119,28 +115,17 @@ impl NodeLabel {
         html! { <text class="name" font-size={px(font.max(measures.least))} y={px(y)} dy="0.36em">{ &self.name }</text> }
     }
 
-    /// Draws the role and the term. While the user points at the node, a hint about what a click does replaces them.
+    /// Draws the role and the term.
     pub(super) fn details(&self, look: &NodeAppearance) -> Html {
-        let action = words::views::click_action(look.state).filter(|_| self.toggles);
-        let has_two_lines = self.role.is_some() && self.term.is_some();
-        let hints = action.into_iter().flat_map(|action| {
-            let lead = has_two_lines.then(texts::views::click);
-            lead.into_iter().chain([action])
-        });
-        let lines = self.role.iter().chain(&self.term);
-        let click = hints
-            .zip(lines)
-            .map(|(hint, line)| line.place.draw(classes!("click-action"), hint));
         let term_classes = classes!(
             "detail",
             "of-term",
             (look.term > 0).then(|| term_class(look.term))
         );
         html! {
-            <g class={classes!("node-details", action.map(|_| "has-click-action"))}>
+            <g class="node-details" aria-hidden="true">
                 { self.role.as_ref().map(|line| line.place.draw(classes!("detail", "of-role"), &line.text)) }
                 { self.term.as_ref().map(|line| line.place.draw(term_classes, &line.text)) }
-                <>{ for click }</>
             </g>
         }
     }
@@ -152,9 +137,10 @@ fn places(look: &NodeAppearance, layout: &Layout, has_both: bool) -> [Place; 2] 
     let Measures { radius, least, .. } = *measures;
     let index = look.node.index();
     let head = layout.head(index).unwrap_or_default();
+    let center = layout.center(index).unwrap_or_default();
     if measures.details != Details::Beside {
         return [0.5, 1.5].map(|lines| Place {
-            x: 0.0,
+            x: head.middle().x - center.x,
             y: measures.below(lines),
             font: measures.detail,
             least,
@@ -162,7 +148,10 @@ fn places(look: &NodeAppearance, layout: &Layout, has_both: bool) -> [Place; 2] 
         });
     }
     let x = BESIDE_RADII * radius;
-    let room = head.right() - layout.center(index).unwrap_or_default().x - x - MARGIN_PX;
+    let room = head.right() - center.x - x - MARGIN_PX;
+    let room_before_button = layout
+        .menu_button(index)
+        .map_or(room, |button| button.x + BUTTON_OVERLAP_PX - center.x - x);
     let font = measures.second.min(MAX_ROLE_RADII * radius).max(least);
     let offset = if has_both { HALF_LEADING * font } else { 0.0 };
     let role = Place {
@@ -170,12 +159,12 @@ fn places(look: &NodeAppearance, layout: &Layout, has_both: bool) -> [Place; 2] 
         y: -offset,
         font,
         least,
-        room,
+        room: if has_both { room } else { room_before_button },
     };
     let term = Place {
         y: offset,
         font: TERM_SHARE * font,
-        room: room - DOTS_RADII * radius,
+        room: room_before_button,
         ..role
     };
     [role, term]

@@ -24,6 +24,7 @@ use super::caption_focus::caption_focus;
 use super::catalog_browsing::{Controls, Scroller, controls_em};
 use super::catalog_footer::CatalogFooter;
 use super::catalog_table::spoken_table;
+use super::click_cue::ClickCue;
 use super::column::{Columns, selection_frame};
 use super::content::{Browsing, Content, Interest};
 use super::election_timer::ElectionTimer;
@@ -143,7 +144,11 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
                 on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
             <StrayMessages layout={Rc::clone(layout)} />
-            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /><InvitationLabel layout={Rc::clone(layout)} /> }
+            if props.is_usable {
+                <FirstClick layout={Rc::clone(layout)} />
+                <InvitationLabel layout={Rc::clone(layout)} />
+                <ClickCue layout={Rc::clone(layout)} />
+            }
             <BrokenRulesLabel layout={Rc::clone(layout)} />
         </svg>
     };

@@ -29,6 +29,7 @@ use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::card_head::CardHead;
+use super::click_cue::ClickCue;
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, NodeContent};
 use super::election_timer::ring;
@@ -78,6 +79,7 @@ pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> 
             { own_node(&store, &known, alone, content, timer, &props.open_menu) }
             <g>{ for known.peers.iter().filter_map(|other| peer(&store, other, &known, content)) }</g>
             { arrivals(&known, alone, system, layout) }
+            <ClickCue layout={Rc::clone(layout)} />
         </svg>
     }
 }
@@ -197,14 +199,16 @@ fn own_node(
     };
     Some(html! {
         <g class="witness" data-testid="witness">
-            <g class={head.classes()} transform={format!("translate({:.1} {:.1})", center.x, center.y)} {oncontextmenu}>
-                { head.background(Some(onmore.clone())) }
+            <g class={head.classes()} transform={format!("translate({:.1} {:.1})", center.x, center.y)} data-head={id.number().to_string()}
+                {onclick} {oncontextmenu}>
+                { head.background() }
                 <g class="ring" stroke-width={px(thickness)}>{ timer.map(|part| arc(ring_radius, part)) }</g>
                 <g class={classes!("node", "own-node", look.state_name())} tabindex="0" role="button"
-                    aria-label={texts::series(said).text()} {onclick} {onkeydown}>
+                    aria-label={texts::series(said).text()} {onkeydown}>
                     { head.node() }
                 </g>
-                { head.texts(Some(onmore)) }
+                { head.texts() }
+                { head.menu_button(onmore) }
             </g>
             { vote.and_then(|status| status_label::draw(status, None, id, &layout.measures, room, None)) }
         </g>

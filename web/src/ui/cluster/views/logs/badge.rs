@@ -11,15 +11,12 @@ use crate::{texts, words};
 
 use super::super::appearance::{NodeAppearance, role};
 use super::super::node_and_message_shapes::node_shape;
-use super::super::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
+use super::super::node_controls::{MENU_RADIUS_PX, NodeControls, UPPER_RIGHT, dots, is_named};
 use super::super::text_width::text_em;
 use super::super::timer_arc::{arc, passed};
 
 /// The strokes of the shapes are made for a node of this radius, so a badge is such a node, scaled.
 const DRAWN_RADIUS_PX: f64 = 24.0;
-
-/// A smaller badge has no room for the button of its menu. A long press opens that, too.
-const MENU_RADIUS_PX: f64 = 15.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct BadgeProps {

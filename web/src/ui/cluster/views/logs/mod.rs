@@ -40,6 +40,7 @@ use super::data::Fingerprint;
 use super::display::DisplayKind;
 use super::lesson_focus::use_named;
 use super::node_and_message_shapes::hatch;
+use super::node_controls::NodeControls;
 
 pub(super) use cells::{body as cell_body, rect as cell_rect};
 pub(crate) use legend::marks_of_logs;
@@ -131,6 +132,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
     let nodes = || layout.frame.nodes.iter().map(|node| node.node);
     let centers: Vec<_> = nodes().map(|node| layout.badge(node)).collect();
     let radius = heights.radius();
+    let controls = |node| NodeControls::new(&store, node, &props.open_menu);
     let badges = nodes().map(|node| {
         let center = layout.badge(node);
         html! {
@@ -145,7 +147,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} role="group"
             aria-label={texts::logs_view::label()}>
             { hatch() }
-            { table::draw(&layout, &asked_about, &props.on_entry, &props.asking, &on_select) }
+            { table::draw(&layout, &asked_about, &props.on_entry, &props.asking, &on_select, controls) }
             { network::faults(&layout) }
             <g>{ for badges }</g>
             <ClientMarks {centers} {radius} font={heights.least} />

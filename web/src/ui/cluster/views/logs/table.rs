@@ -17,6 +17,7 @@ use crate::words::{ListedKey, distinct_labels, readable};
 
 use super::super::appearance::{NodeAppearance, is_outdated, role, state_class};
 use super::super::data::{Freshness, ShownValue, more_keys};
+use super::super::node_controls::NodeControls;
 use super::super::text_width::{letters, text_em};
 use super::fields::Field;
 use super::labels::BOLD;
@@ -35,6 +36,7 @@ pub(super) fn draw(
     on_entry: &Callback<EntryId>,
     asking: &Asking,
     on_select: &Callback<NodeId>,
+    controls: impl Fn(NodeId) -> NodeControls,
 ) -> Html {
     let nodes = || layout.frame.nodes.iter();
     let at = |node: &NodeFrame| {
@@ -44,14 +46,21 @@ pub(super) fn draw(
         )
     };
     let rows = nodes().map(|node| {
-        let fields = layout.fields.iter().map(|placed| field(layout, placed, node, asking));
+        let controls = controls(node.node);
+        let fields = layout.fields.iter().map(|placed| {
+            let drawn = field(layout, placed, node, asking);
+            match placed.field {
+                Field::Role(..) | Field::CurrentTerm => as_part_of_node(drawn, &controls),
+                _ => drawn,
+            }
+        });
         html! {
             <g key={node.node.number()} transform={at(node)}>
                 <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
                     role="img" aria-label={spoken_row::row(layout, node)}>
                     <g>{ for fields }</g>
                     { cells::draw(layout, node, asked_about, on_entry) }
-                    <>{ note(layout, node) }</>
+                    <>{ note(layout, node).map(|word| as_part_of_node(word, &controls)) }</>
                 </g>
                 <>{ selector(layout, node, on_select) }</>
             </g>
@@ -65,6 +74,11 @@ pub(super) fn draw(
             <g>{ for rows }</g>
         </>
     }
+}
+
+/// Lets a node's role or term take the same clicks as its badge.
+fn as_part_of_node(text: Html, controls: &NodeControls) -> Html {
+    html! { <g class="of-node" onclick={&controls.onclick} oncontextmenu={&controls.oncontextmenu}>{ text }</g> }
 }
 
 /// The colour behind the row of a leader or a candidate.

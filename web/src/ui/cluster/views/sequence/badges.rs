@@ -9,10 +9,12 @@ use glassraft_explanation::sequence::Party;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::model::MenuTarget;
+use crate::session::{use_store, use_view};
 use crate::ui::cluster::views::appearance::{display_state, is_outdated};
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::node_and_message_shapes::node_shape;
+use crate::ui::cluster::views::node_controls::{MENU_RADIUS_PX, NodeControls, UPPER_RIGHT, dots};
 use crate::ui::cluster::views::text_width::text_em;
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
@@ -29,16 +31,23 @@ pub(super) struct BadgesProps {
     pub(super) layout: Rc<Layout>,
     /// The terms of the nodes at the left edge of the diagram.
     pub(super) terms: Vec<(NodeId, u64)>,
+    pub(super) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
-pub(super) fn Badges(BadgesProps { layout, terms }: &BadgesProps) -> Html {
+pub(super) fn Badges(
+    BadgesProps {
+        layout,
+        terms,
+        open_menu,
+    }: &BadgesProps,
+) -> Html {
     let (voice, _) = use_view(|view| (view.voice, view.language));
     let badges = layout.lanes.iter().filter_map(|party| {
         let y = layout.y(*party)?;
         let key = format!("{party:?}");
         if let Party::Node(node) = *party {
-            return Some(html! { <Badge {key} {node} layout={Rc::clone(layout)} /> });
+            return Some(html! { <Badge {key} {node} layout={Rc::clone(layout)} {open_menu} /> });
         }
         let name = wording::party(voice, *party, layout.shares_lane);
         let (x, font) = fitted(layout, &name, layout.badges(), layout.left - layout.roles - layout.em);
@@ -152,6 +161,7 @@ fn Values(props: &ValuesProps) -> Html {
 struct BadgeProps {
     node: NodeId,
     layout: Rc<Layout>,
+    open_menu: Callback<MenuTarget>,
 }
 
 /// A node as it is at the shown moment.
@@ -201,24 +211,21 @@ fn Badge(props: &BadgeProps) -> Html {
             font,
         )
     };
-    let onclick = store.on_click(SessionCommand::ToggleNode(node));
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            if !event.repeat() {
-                store.send(SessionCommand::ToggleNode(node));
-            }
-        }
-    });
+    let NodeControls {
+        onclick,
+        onkeydown,
+        oncontextmenu,
+        onmore,
+    } = NodeControls::new(&store, node, &props.open_menu);
     html! {
         <g class={classes!("node", state.name(), outdated.then_some("outdated"), (!layout.has_names_in_badges()).then_some("tiny"))}
             tabindex="0" role="button" transform={format!("translate({x:.1} {y:.1})")} aria-label={texts::series(said).text()}
             data-testid={format!("node-{}", node.number())} data-role={state.name()} data-term={term.to_string()}
-            data-commit={commit.to_string()} data-applied={applied.to_string()} {onclick} {onkeydown}>
+            data-commit={commit.to_string()} data-applied={applied.to_string()} {onclick} {onkeydown} {oncontextmenu}>
             { node_shape(state, radius) }
             <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font.max(layout.least))}>{ name }</text>
             if layout.roles > 0.0 && let Some(word) = role { { role_name(&word, x, layout) } }
+            if radius >= MENU_RADIUS_PX { { dots(node, radius, UPPER_RIGHT, onmore) } }
         </g>
     }
 }

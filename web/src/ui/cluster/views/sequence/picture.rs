@@ -9,7 +9,7 @@ use glassraft_run::BranchId;
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::PageView;
+use crate::model::{MenuTarget, PageView};
 use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::entry_texts::key_lengths;
@@ -47,6 +47,8 @@ pub(crate) struct SequencePictureProps {
     /// Whether the user can scroll the diagram and click on it. Only then does it show what follows the shown moment.
     #[prop_or_default]
     pub(crate) is_usable: bool,
+    #[prop_or_default]
+    pub(crate) open_menu: Callback<MenuTarget>,
 }
 
 /// All of the view that the diagram depends on.
@@ -90,6 +92,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
         kind,
         shows_all,
         is_usable,
+        ..
     } = *props;
     let seen = use_view(move |view| Seen::of(view, is_usable));
     let store = use_store();
@@ -166,7 +169,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
             data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
             onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>
             { hatch() }
-            <Badges layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} />
+            <Badges layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} open_menu={&props.open_menu} />
             <svg x={px(layout.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
             <Legend drawing={drawing.clone()} layout={Rc::clone(&layout)} />
             if chart.axis.last_of(end.events).is_none() {

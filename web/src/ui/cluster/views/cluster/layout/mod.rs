@@ -10,7 +10,7 @@ use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 use crate::ui::cluster::views::geometry::{Area, Point};
 
-use super::measures::{Details, Measures};
+use super::measures::{Details, MIN_MENU_BUTTON_PX, Measures, SHAPE_WIDTH_RADII};
 
 /// The rows that a log keeps when it gives rows to catalogs that have more keys than room.
 const MIN_SHARED_LOG_ROWS: usize = 4;
@@ -240,8 +240,14 @@ impl Layout {
     /// The centre of a node.
     pub(super) fn center(&self, node: usize) -> Option<Point> {
         let column = self.columns.get(node)?;
-        let x = match self.measures.details {
-            Details::Beside => column.x + self.measures.head() + NODE_INDENT_PX,
+        let measures = &self.measures;
+        let x = match (measures.details, measures.menu_button) {
+            (Details::Beside, _) => column.x + measures.head() + NODE_INDENT_PX,
+            // The node leaves the middle of its card only as far as the button needs.
+            (_, Some(button)) if self.has_menu_buttons() => {
+                let room = column.x + column.width - button;
+                (room - measures.radius * SHAPE_WIDTH_RADII / 2.0).min(column.middle())
+            }
             _ => column.middle(),
         };
         Some(Point::new(x, self.row_of(node)?.center))
@@ -255,6 +261,42 @@ impl Layout {
             y: self.row_of(node)?.card,
             width: column.width,
             height: self.measures.head() + self.measures.foot(),
+        })
+    }
+
+    /// Whether the cards have buttons for their menus, which the first steps of the course do without.
+    fn has_menu_buttons(&self) -> bool {
+        !self.needs.hides_logs
+    }
+
+    /// The place of the button that opens a node's menu, which is clear of the node's shape, role and term.
+    pub(super) fn menu_button(&self, node: usize) -> Option<Area> {
+        if !self.has_menu_buttons() {
+            return None;
+        }
+        let head = self.head(node)?;
+        let Some(side) = self.measures.menu_button else {
+            return Some(Area {
+                y: head.bottom() - MIN_MENU_BUTTON_PX,
+                height: MIN_MENU_BUTTON_PX,
+                ..head
+            });
+        };
+        let x = head.right() - side;
+        let middle = self.center(node)?.y;
+        let (y, height) = if self.measures.details == Details::Beside {
+            // The button ends the line of the term. If that is low, the button reaches below the head.
+            (middle, (head.bottom() - middle).max(MIN_MENU_BUTTON_PX))
+        } else {
+            let end = middle + self.measures.below(0.0);
+            let height = (end - head.y).max(MIN_MENU_BUTTON_PX);
+            (end - height, height)
+        };
+        Some(Area {
+            x,
+            y,
+            width: side,
+            height,
         })
     }
 

@@ -24,7 +24,8 @@ fn sides(groups: &[&[u8]]) -> Sides {
     }
 }
 
-/// Asserts that the columns stand side by side within the view, and their parts one below the other.
+/// Asserts that the columns stand side by side within the view, and their parts one below the other. The button of a
+/// menu has to be large enough for a finger, and clear of its node.
 fn check(layout: &Layout) {
     let mut columns: Vec<_> = layout.columns.iter().collect();
     columns.sort_by(|a, b| (a.row, a.x).partial_cmp(&(b.row, b.x)).expect("numbers"));
@@ -38,6 +39,15 @@ fn check(layout: &Layout) {
             column.width > 10.0 && right <= layout.size.width,
             "{layout:?}"
         );
+    }
+    for node in 0..layout.columns.len() {
+        let head = layout.head(node).expect("a head");
+        let button = layout.menu_button(node).expect("a button");
+        let diameter = 2.0 * layout.measures.radius;
+        let shape = Area::around(layout.center(node).expect("a node"), diameter, diameter);
+        assert!(!button.overlaps(&shape) && shape.x >= head.x, "{layout:?}");
+        let is_wide = button.width >= MIN_MENU_BUTTON_PX.min(head.width);
+        assert!(is_wide && button.height >= MIN_MENU_BUTTON_PX, "{layout:?}");
     }
     for row in &layout.rows {
         let heights = [

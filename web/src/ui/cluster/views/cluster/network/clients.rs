@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice, phrase};
+use crate::ui::cluster::actions::OPEN_FORM;
 use crate::ui::cluster::views::client::{self, AtNode, bubble, class, result};
 use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, letters};
@@ -85,12 +86,13 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         .iter()
         .filter(|(at, _)| !boxed.contains(&at.node))
         .filter_map(|(at, _)| mark(at, layout));
-    let onclick = client::ask_on_click(&use_store());
+    let store = use_store();
+    let onclick = client::ask_on_click(&store);
     let is_idle = awaits_user && clients.iter().all(|(at, _)| at.user.is_none());
     html! {
         <g class="clients">
             <g class="asks" {onclick}><>{ for drawn }</><g>{ for marks }</g></g>
-            if is_idle { { idle_box(voice, layout) } }
+            if is_idle { { idle_box(voice, layout, store.on_click(OPEN_FORM)) } }
         </g>
     }
 }
@@ -107,8 +109,8 @@ fn box_span(layout: &Layout, font: f64) -> (f64, f64) {
     (right - width, width)
 }
 
-/// The user's client while it has asked nothing. Its box is as high as the heads of the cards.
-fn idle_box(voice: Voice, layout: &Layout) -> Option<Html> {
+/// The user's client while it has asked nothing. Its box is as high as the heads of the cards, and a click on it opens the form.
+fn idle_box(voice: Voice, layout: &Layout, onclick: Callback<MouseEvent>) -> Option<Html> {
     let measures = &layout.measures;
     let row = layout.rows.first()?;
     let name = words::views::client(voice, &ClientStatus::Waiting(1));
@@ -119,7 +121,7 @@ fn idle_box(voice: Voice, layout: &Layout) -> Option<Html> {
     let size = ICON_EM * font;
     let has_room = height >= size + LEADING * font && row.card + height <= boxes_end(layout, row);
     has_room.then(|| html! {
-        <g class="idle-client">
+        <g class="idle-client" data-testid="idle-client" {onclick}>
             <rect x={px(x)} y={px(row.card)} width={px(width)} height={px(height)} rx={px(corner(width))} />
             { drawn_icon(LuLaptop, (middle.x, middle.y - LEADING * font / 2.0), size) }
             { line("name", name, (middle.x, middle.y + size / 2.0), font, width) }

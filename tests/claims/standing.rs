@@ -108,6 +108,11 @@ const REPORTS: &[(SystemKind, &str, &[&str])] = &[
         "#3 x = 1 via n1 | committed | OK",
         "read of x via n1 |  | 1",
     ]),
+    (SystemKind::Raft, "member remove n2 &; skip", &[
+        "n4 leads term 1, and reaches every other member. n2 is not a member. All five catalogs are identical.",
+        "#1 dune on shelf 4 via n4 | committed, then replaced | OK",
+        "#2 emma on shelf 4 via n4 | committed | OK",
+    ]),
     (SystemKind::Redis, "partition n1 | rest; SET x 1; skip", &[
         "n5 is the primary, but cannot reach n1. n1 regards itself as the primary. n1's catalog differs from n5's.",
         "#1 dune on shelf 4 via n1 | executed, then replaced | OK",
@@ -197,11 +202,15 @@ fn fault(system: SystemKind, state: &Standing, frame: &Frame) -> Option<&'static
         node: leader,
         term,
         unreached,
+        non_members,
     } = &state.leader
     {
         let is_named = |own: &NodeFrame| {
-            own.state == NodeState::Removed
-                || talks(*leader, own.node) != unreached.contains(&own.node)
+            if non_members.contains(&own.node) {
+                own.state == NodeState::Removed || !node(*leader).configuration.is_voter(own.node)
+            } else {
+                talks(*leader, own.node) != unreached.contains(&own.node)
+            }
         };
         if node(*leader).term != *term || !frame.nodes.iter().all(|own| is_named(own)) {
             return Some("the leader has another term, or reaches other nodes");

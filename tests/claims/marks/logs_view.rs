@@ -170,7 +170,10 @@ fn check_fields(
         let is_so = match word.as_str() {
             "crashed" => node.state == NodeState::Down,
             "learner" => node.configuration.learners.contains(&node.node),
-            "non-member" => !node.configuration.is_voter(node.node),
+            "non-member" => {
+                let is_left_out = |by: &NodeFrame| !by.configuration.is_voter(node.node);
+                is_left_out(node) || newest_leader(rendered.frame).is_some_and(is_left_out)
+            }
             "joining" => node.configuration.voters.is_empty(),
             "old leader" => {
                 node.role() == Some(Role::Leader)

@@ -101,6 +101,7 @@ fn role_words(frame: &Frame, node: &NodeFrame) -> &'static [&'static str] {
         .max_by_key(|other| other.applied)
         .is_some_and(|other| other.configuration.voters.contains(&node.node));
     let is_learner = node.configuration.learners.contains(&node.node) && !is_voter;
+    let is_left_out = |by: &NodeFrame| !by.configuration.is_voter(node.node);
     match node.state {
         NodeState::Paused(_) => &["paused"],
         NodeState::Down => &["crashed"],
@@ -110,7 +111,8 @@ fn role_words(frame: &Frame, node: &NodeFrame) -> &'static [&'static str] {
         NodeState::Up(Role::PreCandidate) => &["pre-candidate", "canvassing"],
         NodeState::Up(Role::Follower) if is_learner => &["learner"],
         NodeState::Up(Role::Follower)
-            if node.has_paper_raft() && !node.configuration.is_voter(node.node) =>
+            if node.has_paper_raft()
+                && (is_left_out(node) || frame.leader().is_some_and(|it| is_left_out(it))) =>
         {
             &["non-member", "follower"]
         }

@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node } führt in Term { $term } und erreicht alle anderen Knoten.
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node } führt in Term { $term } und erreicht alle anderen Mitglieder.
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -32,6 +35,15 @@ reaches-some = { $system ->
     [redis] { $node } ist Primary, erreicht aber { $nodes } nicht.
     [zookeeper] { $node } führt in Epoche { $term }, erreicht aber { $nodes } nicht.
    *[other] { $node } führt in Term { $term }, erreicht aber { $nodes } nicht.
+}
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $count ->
+    [one] { $nodes } ist kein Mitglied.
+   *[other] { $nodes } sind keine Mitglieder.
 }
 
 # no-leader = { $system ->

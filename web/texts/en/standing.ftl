@@ -13,10 +13,15 @@ reaches-all = { $system ->
     [zookeeper] { $node } leads epoch { $term }, and reaches every other node.
    *[other] { $node } leads term { $term }, and reaches every other node.
 }
+reaches-members = { $node } leads term { $term }, and reaches every other member.
 reaches-some = { $system ->
     [redis] { $node } is the primary, but cannot reach { $nodes }.
     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
    *[other] { $node } leads term { $term }, but cannot reach { $nodes }.
+}
+non-members = { $count ->
+    [one] { $nodes } is not a member.
+   *[other] { $nodes } are not members.
 }
 no-leader = { $system ->
     [redis] There is no working primary.

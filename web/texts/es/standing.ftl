@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node } lidera el mandato { $term } y llega a todos los demás nodos.
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node } lidera el mandato { $term } y llega a todos los demás miembros.
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -32,6 +35,15 @@ reaches-some = { $system ->
     [redis] { $node } es el primario, pero no llega a { $nodes }.
     [zookeeper] { $node } lidera la época { $term }, pero no llega a { $nodes }.
    *[other] { $node } lidera el mandato { $term }, pero no llega a { $nodes }.
+}
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $count ->
+    [one] { $nodes } no es miembro.
+   *[other] { $nodes } no son miembros.
 }
 
 # no-leader = { $system ->

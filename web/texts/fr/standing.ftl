@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node } dirige le mandat { $term } et joint tous les autres nœuds.
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node } dirige le mandat { $term } et joint tous les autres membres.
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -32,6 +35,15 @@ reaches-some = { $system ->
     [redis] { $node } est le primaire, mais ne joint pas { $nodes }.
     [zookeeper] { $node } dirige l’époque { $term }, mais ne joint pas { $nodes }.
    *[other] { $node } dirige le mandat { $term }, mais ne joint pas { $nodes }.
+}
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $count ->
+    [one] { $nodes } n’est pas membre.
+   *[other] { $nodes } ne sont pas membres.
 }
 
 # no-leader = { $system ->

@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node }は任期{ $term }のリーダーで、他のすべてのノードと通信できます。
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node }は任期{ $term }のリーダーで、他のすべてのメンバーと通信できます。
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -33,6 +36,12 @@ reaches-some = { $system ->
     [zookeeper] { $node }はエポック{ $term }のリーダーですが、{ $nodes }と通信できません。
    *[other] { $node }は任期{ $term }のリーダーですが、{ $nodes }と通信できません。
 }
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $nodes }はメンバーではありません。
 
 # no-leader = { $system ->
 #     [redis] There is no working primary.

@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node } lidera o mandato { $term } e alcança todos os outros nós.
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node } lidera o mandato { $term } e alcança todos os outros membros.
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -32,6 +35,15 @@ reaches-some = { $system ->
     [redis] { $node } é o primário, mas não alcança { $nodes }.
     [zookeeper] { $node } lidera a época { $term }, mas não alcança { $nodes }.
    *[other] { $node } lidera o mandato { $term }, mas não alcança { $nodes }.
+}
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $count ->
+    [one] { $nodes } não é membro.
+   *[other] { $nodes } não são membros.
 }
 
 # no-leader = { $system ->

@@ -23,6 +23,9 @@ reaches-all = { $system ->
    *[other] { $node } 是任期 { $term } 的领导者，能联系到其他所有节点。
 }
 
+# reaches-members = { $node } leads term { $term }, and reaches every other member.
+reaches-members = { $node } 是任期 { $term } 的领导者，能联系到其他所有成员。
+
 # reaches-some = { $system ->
 #     [redis] { $node } is the primary, but cannot reach { $nodes }.
 #     [zookeeper] { $node } leads epoch { $term }, but cannot reach { $nodes }.
@@ -33,6 +36,12 @@ reaches-some = { $system ->
     [zookeeper] { $node } 是纪元 { $term } 的领导者，但联系不到 { $nodes }。
    *[other] { $node } 是任期 { $term } 的领导者，但联系不到 { $nodes }。
 }
+
+# non-members = { $count ->
+#     [one] { $nodes } is not a member.
+#    *[other] { $nodes } are not members.
+# }
+non-members = { $nodes } 不是成员。
 
 # no-leader = { $system ->
 #     [redis] There is no working primary.

@@ -26,8 +26,10 @@ pub enum Leader {
     Working {
         node: NodeId,
         term: u64,
-        /// The nodes that are down, paused or cut off from the leader.
+        /// The members that are down, paused or cut off from the leader.
         unreached: Vec<NodeId>,
+        /// The other nodes that have been removed from the cluster or, in the paper's Raft, have not joined it.
+        non_members: Vec<NodeId>,
     },
     /// No leader works, but some node could be elected.
     Missing,
@@ -63,18 +65,24 @@ impl Leader {
             };
         };
         let frame = moment.frame;
-        let others = frame
-            .nodes
-            .iter()
-            .filter(|own| own.node != leader && own.state != NodeState::Removed);
-        let unreached = others
-            .map(|own| own.node)
-            .filter(|other| !reaches(frame, leader, *other))
-            .collect();
+        let leading = &frame.nodes[leader.index()];
+        let mut unreached = Vec::new();
+        let mut non_members = Vec::new();
+        for other in frame.nodes.iter().filter(|own| own.node != leader) {
+            // In the paper's Raft, a node keeps running after its removal.
+            let is_left_out =
+                leading.has_paper_raft() && !leading.configuration.is_voter(other.node);
+            if is_left_out || other.state == NodeState::Removed {
+                non_members.push(other.node);
+            } else if !reaches(frame, leader, other.node) {
+                unreached.push(other.node);
+            }
+        }
         Self::Working {
             node: leader,
-            term: frame.nodes[leader.index()].term,
+            term: leading.term,
             unreached,
+            non_members,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The states of nodes, links and messages in the view.
 
 use glassraft_base::Role;
+use glassraft_lessons::paper::configuration_entries;
 use glassraft_run::{Frame, InFlightMessage, NodeFrame, NodeState};
 
 /// A mark on a message in flight.
@@ -89,18 +90,21 @@ impl DisplayState {
         }
     }
 
-    /// The state of a node within its cluster, which is [`Self::Outside`] if neither the node nor any leader or candidate counts it as a
-    /// member.
+    /// The state of a node within its cluster, which is [`Self::Outside`] if no leader or candidate counts it as a member. A removed node
+    /// may never hear of its removal, so its own configuration no longer matters once the leader's is committed.
     pub fn among(frame: &Frame, node: &NodeFrame) -> Self {
         let counts = |other: &NodeFrame| other.configuration.is_voter(node.node);
         let mut counting = frame
             .nodes
             .iter()
             .filter(|other| other.role().is_some_and(|role| role != Role::Follower));
+        let is_settled = |leader: &NodeFrame| {
+            configuration_entries(leader).all(|(index, _)| index <= leader.commit)
+        };
         let is_outside = node.state == NodeState::Up(Role::Follower)
-            && !counts(node)
             && node.has_paper_raft()
-            && !counting.any(|other| counts(other));
+            && !counting.any(|other| counts(other))
+            && (!counts(node) || frame.leader().is_some_and(|leader| is_settled(leader)));
         if is_outside {
             Self::Outside
         } else {

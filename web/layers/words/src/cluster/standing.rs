@@ -25,7 +25,17 @@ pub fn cluster(system: SystemKind, nodes: usize, state: &Standing) -> Phrase {
             node,
             term,
             unreached,
-        } => sentences.push(leader(system, nodes, *node, *term, unreached)),
+            non_members,
+        } => {
+            sentences.push(leader(system, nodes, *node, *term, unreached, non_members));
+            if !non_members.is_empty() {
+                sentences.push(phrase!(
+                    standing::NonMembers,
+                    count = non_members.len(),
+                    nodes = list(non_members.iter().copied())
+                ));
+            }
+        }
         Leader::Missing => sentences.push(standing::no_leader(system)),
         Leader::Blocked(reason) => sentences.push(told(reason).into()),
         Leader::Unknown if state.claimants.is_empty() => {
@@ -57,11 +67,14 @@ fn leader(
     node: NodeId,
     term: u64,
     unreached: &[NodeId],
+    non_members: &[NodeId],
 ) -> Phrase {
-    if nodes == 1 {
+    if nodes - non_members.len() == 1 {
         phrase!(standing::LeadsAlone, system, node, term)
-    } else if unreached.is_empty() {
+    } else if unreached.is_empty() && non_members.is_empty() {
         phrase!(standing::ReachesAll, system, node, term)
+    } else if unreached.is_empty() {
+        phrase!(standing::ReachesMembers, node, term)
     } else {
         phrase!(
             standing::ReachesSome,

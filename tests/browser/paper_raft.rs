@@ -96,3 +96,17 @@ fn snapshots_and_membership_changes_need_no_console() -> Result<()> {
         page.check_accessibility()
     })
 }
+
+#[test]
+fn a_removed_node_is_a_non_member_and_only_then_can_a_node_be_added() -> Result<()> {
+    with_page("non-member", "#system=raft&nodes=5&seed=4", |page| {
+        let leader = page.leader_after(0)?.id;
+        let can_add = "!document.querySelector('[data-testid=add-node]').disabled";
+        page.command(leader, "kv put x 1")?;
+        ensure!(page.session().eval(can_add)? == false);
+        page.command(leader, "member remove n5")?;
+        page.wait_for_text("head-5", "non-member")?;
+        page.click("add-node")?;
+        page.wait_for_attribute("node-5", "data-role", "follower")
+    })
+}

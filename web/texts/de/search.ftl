@@ -109,6 +109,9 @@ no-leader = Im Moment gibt es keinen Leader.
 # full = The cluster has no room for another node.
 full = Der Cluster hat keinen Platz für einen weiteren Knoten.
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = Dieser Lauf hat eine feste Zahl von Knoten, deshalb kann nur ein laufendes Nichtmitglied beitreten. Entferne zuerst einen Knoten, oder starte einen größeren Cluster.
+
 # needless = This would change nothing at the moment.
 needless = Das würde im Moment nichts ändern.
 

@@ -49,4 +49,5 @@ outside = This is not available for a cluster that runs outside the browser.
 unfit = This is not possible in the cluster as it is now.
 no-leader = There is no leader at the moment.
 full = The cluster has no room for another node.
+no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
 needless = This would change nothing at the moment.

@@ -109,6 +109,9 @@ no-leader = Ahora mismo no hay líder.
 # full = The cluster has no room for another node.
 full = En el clúster no cabe otro nodo.
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = Esta ejecución tiene un número fijo de nodos, así que solo puede unirse un nodo activo que no sea miembro. Retira antes un nodo o inicia un clúster más grande.
+
 # needless = This would change nothing at the moment.
 needless = Ahora mismo esto no cambiaría nada.
 

@@ -109,6 +109,9 @@ no-leader = Il n’y a pas de leader pour le moment.
 # full = The cluster has no room for another node.
 full = Le cluster n’a plus de place pour un autre nœud.
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = Cette exécution a un nombre fixe de nœuds, si bien que seul un non-membre en marche peut rejoindre le cluster. Retirez d’abord un nœud, ou lancez un cluster plus grand.
+
 # needless = This would change nothing at the moment.
 needless = Cela ne changerait rien pour le moment.
 

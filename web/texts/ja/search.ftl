@@ -106,6 +106,9 @@ no-leader = 現在リーダーがいません。
 # full = The cluster has no room for another node.
 full = クラスターにこれ以上ノードを追加できません。
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = この実行はノード数が固定のため、加われるのは稼働中の非メンバーだけです。先にノードを外すか、より大きなクラスターを開始してください。
+
 # needless = This would change nothing at the moment.
 needless = 今は実行しても何も変わりません。
 

@@ -109,6 +109,9 @@ no-leader = No momento não há líder.
 # full = The cluster has no room for another node.
 full = Não cabe mais um nó no cluster.
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = Esta execução tem um número fixo de nós, por isso só pode entrar um nó ativo que não seja membro. Remova um nó antes, ou inicie um cluster maior.
+
 # needless = This would change nothing at the moment.
 needless = No momento, isso não mudaria nada.
 

@@ -106,6 +106,9 @@ no-leader = 目前没有领导者。
 # full = The cluster has no room for another node.
 full = 集群无法再容纳更多节点。
 
+# no-outsider = This run has a fixed number of nodes, so only a running non-member can join. Remove a node first, or start a larger cluster.
+no-outsider = 本次运行的节点数固定，因此只有正在运行的非成员才能加入。请先移除一个节点，或启动更大的集群。
+
 # needless = This would change nothing at the moment.
 needless = 目前这样做不会有任何变化。
 

@@ -58,6 +58,8 @@ pub enum Unavailable {
     Unfit,
     NoLeader,
     Full,
+    /// A run of the paper's Raft cannot grow, and has no running node that could join its cluster.
+    NoOutsider,
     /// There is nothing to heal, restart or undo.
     Needless,
 }

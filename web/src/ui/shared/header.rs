@@ -274,15 +274,15 @@ fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html 
 fn RunMenu() -> Html {
     let store = use_store();
     let (start, has_former) = use_view(|view| (next_start(view), view.has_former));
-    let can_grow = use_view(|view| add_node(view).is_ok());
+    let cannot_grow = use_view(|view| add_node(view).err());
     html! {
         <>
             if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
             // Without its programs, a run cannot be restarted.
             if start.system != SystemKind::Maelstrom {
                 { nodes(&store, start) }
-                <Button test_id="add-node" label={texts::header::add_node()} is_disabled={!can_grow}
-                    onclick={on_click(&store, |view| add_node(view).ok())} />
+                <Button test_id="add-node" label={texts::header::add_node()} is_disabled={cannot_grow.is_some()}
+                    title={cannot_grow.map(words::search::unavailable)} onclick={on_click(&store, |view| add_node(view).ok())} />
                 { seed(&store, start.seed) }
             }
             <Button test_id="run-before" label={texts::header::run_before()} title={texts::header::run_before_hint()}

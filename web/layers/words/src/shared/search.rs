@@ -14,6 +14,7 @@ pub fn unavailable(reason: Unavailable) -> &'static str {
         Unavailable::Unfit => search::unfit(),
         Unavailable::NoLeader => search::no_leader(),
         Unavailable::Full => search::full(),
+        Unavailable::NoOutsider => search::no_outsider(),
         Unavailable::Needless => search::needless(),
     }
 }

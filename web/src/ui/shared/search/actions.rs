@@ -10,7 +10,8 @@ use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::Unavailable::{
-    self, Full, InTask, Needless, NoLeader, NotHere, OtherSystem, Outside, Unfit, Unknown,
+    self, Full, InTask, Needless, NoLeader, NoOutsider, NotHere, OtherSystem, Outside, Unfit,
+    Unknown,
 };
 use crate::model::{Destination, PageDialog, PageView, Prompt, Shareable, Tab, Theme, pictures_of};
 use crate::session::{
@@ -269,6 +270,14 @@ fn start_over(name: &str, view: &View) -> Planned<SessionCommand> {
 }
 
 pub(crate) fn add_node(view: &View) -> Planned<SessionCommand> {
+    if view.setup.system == SystemKind::Raft {
+        // Without an outsider, the question would remove a member in order to add it again.
+        let members = &view.frame.leader().ok_or(NoLeader)?.configuration;
+        let mut nodes = view.frame.nodes.iter();
+        if !nodes.any(|own| matches!(own.state, NodeState::Up(_)) && !members.is_voter(own.node)) {
+            return Err(NoOutsider);
+        }
+    }
     if view.setup.system != SystemKind::Etcd {
         return ask(WhatIf::AddNode, view);
     }

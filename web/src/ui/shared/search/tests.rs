@@ -54,6 +54,13 @@ fn an_impossible_action_gives_its_reason() {
             Unavailable::Full,
         ),
         (
+            SystemKind::Raft,
+            3,
+            "true",
+            "#action=add-node",
+            Unavailable::NoOutsider,
+        ),
+        (
             Redis,
             3,
             "true",

@@ -31,7 +31,12 @@ pub fn show() {
     };
     wasm_bindgen_futures::spawn_local(async move {
         let has_language = session::take_wanted_language().await;
+        let usual_address = browser::take_usual_address();
         let render = move |store: Store| {
+            if let Some(address) = usual_address {
+                let notice = model::Notice::UsualAddressTaken(address);
+                store.send(SessionCommand::ShowNotice(notice));
+            }
             if !has_language {
                 store.send(SessionCommand::ShowNotice(model::Notice::LanguageMissing));
             }

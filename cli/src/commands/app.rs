@@ -24,7 +24,7 @@ pub(crate) fn options() -> [Arg; 2] {
 /// An option for the port of the app.
 pub(crate) fn port_option(name: &'static str) -> Arg {
     option(name, "P").value_parser(number::<u16>).help(format!(
-        "Serve the app on this port. The default is {PORT}, or any free port if that one is taken."
+        "Serve the app on this port. The default is {PORT}, or a spare port if that one is taken."
     ))
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn start(port: Option<u16>, fragment: &str, opens: bool) -> anyhow::R
     let listener = local::listen(port)?;
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
-    let url = format!("http://{}/{fragment}", listener.local_addr()?);
+    let url = local::url(listener.local_addr()?, port) + fragment;
     let mut output = Output::new();
     writeln!(output, "{}", local::announcement(&url));
     output.flush()?;

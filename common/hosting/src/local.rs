@@ -2,6 +2,7 @@
 
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::ops::Range;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
@@ -9,10 +10,13 @@ use anyhow::{Context as _, Result};
 /// The usual port. The browser keeps what users save by address, so it should stay the same.
 pub const PORT: u16 = 8080;
 
+/// The ports that stand in for the usual one, in this order. They are always the same, so that what users save there is found again.
+const SPARE_PORTS: Range<u16> = 18080..18090;
+
 /// How long another program on this machine may take to accept a connection. Windows needs seconds to refuse one.
 const MAX_CONNECTING: Duration = Duration::from_millis(100);
 
-/// Listens on the loopback address. The default is the usual port, or any free one if that is taken.
+/// Listens on the loopback address. The default is the usual port, or a spare one if that is taken.
 pub fn listen(port: Option<u16>) -> Result<TcpListener> {
     listen_with(port, |number| {
         bind_unused((Ipv4Addr::LOCALHOST, number).into())
@@ -42,8 +46,19 @@ fn listen_with<L>(port: Option<u16>, bind: impl Fn(u16) -> io::Result<L>) -> Res
                  store data separately for each port, so the sessions and progress that you saved will reappear once \
                  the app is back on port {PORT}"
             );
-            bind(0).context("cannot find a free port")
+            let spare = SPARE_PORTS.into_iter().find_map(|number| bind(number).ok());
+            spare.map_or_else(|| bind(0).context("cannot find a free port"), Ok)
         }),
+    }
+}
+
+/// The app's URL without a fragment. `port` is the one that the user has asked for. If the usual one was taken, the URL says so, and the
+/// app tells the user where their work is: the message in the terminal is soon hidden by the browser.
+pub fn url(address: SocketAddr, port: Option<u16>) -> String {
+    if port.is_none() && address.port() != PORT {
+        format!("http://{address}/?usual-port={PORT}")
+    } else {
+        format!("http://{address}/")
     }
 }
 
@@ -88,8 +103,25 @@ mod tests {
     #[test]
     fn only_the_usual_port_is_replaced_if_it_is_taken() {
         assert_eq!(chosen(None, 9000), Some(8080));
-        assert_eq!(chosen(None, 8080), Some(0));
+        assert_eq!(chosen(None, 8080), Some(18080));
         assert_eq!(chosen(Some(9000), 8080), Some(9000));
         assert_eq!(chosen(Some(9000), 9000), None);
+    }
+
+    #[test]
+    fn any_free_port_serves_if_the_spare_ones_are_taken_too() {
+        let bind = |number| match number {
+            0 => Ok(number),
+            _ => Err(io::ErrorKind::AddrInUse.into()),
+        };
+        assert_eq!(listen_with(None, bind).unwrap(), 0);
+    }
+
+    #[test]
+    fn the_url_names_the_usual_port_only_if_that_was_taken() {
+        let at = |number, asked| url((Ipv4Addr::LOCALHOST, number).into(), asked);
+        assert_eq!(at(8080, None), "http://127.0.0.1:8080/");
+        assert_eq!(at(9000, Some(9000)), "http://127.0.0.1:9000/");
+        assert_eq!(at(18080, None), "http://127.0.0.1:18080/?usual-port=8080");
     }
 }

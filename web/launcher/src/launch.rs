@@ -15,7 +15,7 @@ use crate::{cargo_output, waiting_page};
 /// Serves the app, and prints its address once it is ready. If it has to be built first, the browser shows the progress.
 pub fn launch(app: &App, port: Option<u16>, opens_browser: bool, tell: fn(&str)) -> Result<Server> {
     let listener = local::listen(port)?;
-    let url = format!("http://{}/", listener.local_addr()?);
+    let url = local::url(listener.local_addr()?, port);
     let needs_build = !app.is_current();
     let progress = Arc::new(Progress::default());
     let server = {

@@ -64,7 +64,7 @@ usage: cargo run [-- OPTIONS]
 
 Builds the app, serves it on this machine and opens it in your browser.
 
-  --port P   Serve the app on this port. The default is {PORT}, or any free port
+  --port P   Serve the app on this port. The default is {PORT}, or a spare port
              if that one is taken.
   --no-open  Print the app's URL without opening a browser.
 

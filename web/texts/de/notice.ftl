@@ -34,6 +34,9 @@ lesson-changed = Die Lektion hat sich geändert, seit dieser Lauf in ihr entstan
 # restored = Your last session, from { $saved }, has been restored.
 restored = Deine letzte Sitzung ({ $saved }) wurde wiederhergestellt.
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = Ein anderes Programm belegt { $address }, wo dieser Browser deine Sitzungen und deinen Fortschritt aufbewahrt. Ist es Glassraft, mach dort weiter. Andernfalls beende es und starte Glassraft neu.
+
 # run-replaced = Your run has been set aside.
 run-replaced = Dein Lauf wurde beiseitegelegt.
 

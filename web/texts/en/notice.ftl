@@ -17,6 +17,7 @@ lesson-changed = The lesson has changed since this run was made in it, so the ru
 
 # The last session
 restored = Your last session, from { $saved }, has been restored.
+usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
 run-replaced = Your run has been set aside.
 not-restored = Your last session could not be restored. { $reason }
 not-saved = This session cannot be saved automatically. { $reason }

@@ -34,6 +34,9 @@ lesson-changed = La lección ha cambiado desde que se hizo en ella esta ejecuci�
 # restored = Your last session, from { $saved }, has been restored.
 restored = Se ha restaurado tu última sesión ({ $saved }).
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = Otro programa está usando { $address }, donde este navegador guarda tus sesiones y tu progreso. Si ese programa es Glassraft, continúa allí. Si no, ciérralo y vuelve a iniciar Glassraft.
+
 # run-replaced = Your run has been set aside.
 run-replaced = Tu ejecución se ha guardado aparte.
 

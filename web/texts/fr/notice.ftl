@@ -34,6 +34,9 @@ lesson-changed = La leçon a changé depuis que cette exécution y a été faite
 # restored = Your last session, from { $saved }, has been restored.
 restored = Votre dernière session ({ $saved }) a été restaurée.
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = Un autre programme utilise { $address }, où ce navigateur conserve vos sessions et votre progression. Si ce programme est Glassraft, continuez à cette adresse. Sinon, arrêtez-le et relancez Glassraft.
+
 # run-replaced = Your run has been set aside.
 run-replaced = Votre exécution a été mise de côté.
 

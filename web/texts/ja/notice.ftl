@@ -34,6 +34,9 @@ lesson-changed = この実行が作られたあとにレッスンが変更され
 # restored = Your last session, from { $saved }, has been restored.
 restored = 前回のセッション（{ $saved }）を復元しました。
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = このブラウザーがセッションと進捗を保存している{ $address }は、別のプログラムが使用中です。それがGlassraftなら、そちらで続けてください。そうでなければ、そのプログラムを終了してGlassraftを起動し直してください。
+
 # run-replaced = Your run has been set aside.
 run-replaced = それまでの実行は残してあります。
 

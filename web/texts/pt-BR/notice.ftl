@@ -34,6 +34,9 @@ lesson-changed = A lição mudou desde que esta execução foi feita nela, por i
 # restored = Your last session, from { $saved }, has been restored.
 restored = Sua última sessão, de { $saved }, foi restaurada.
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = Outro programa está usando { $address }, onde este navegador guarda suas sessões e seu progresso. Se esse programa for o Glassraft, continue por lá. Caso contrário, encerre-o e inicie o Glassraft de novo.
+
 # run-replaced = Your run has been set aside.
 run-replaced = Sua execução foi guardada à parte.
 

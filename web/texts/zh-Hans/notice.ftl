@@ -34,6 +34,9 @@ lesson-changed = 此次运行创建后课程已有改动，因此单独显示该
 # restored = Your last session, from { $saved }, has been restored.
 restored = 已恢复你上次的会话（{ $saved }）。
 
+# usual-address-taken = Another program is using { $address }, where this browser keeps your sessions and progress. If that program is Glassraft, continue there. Otherwise, stop it and start Glassraft again.
+usual-address-taken = 本浏览器把你的会话和进度保存在 { $address }，但该地址正被另一个程序占用。如果那个程序就是 Glassraft，请到那里继续；否则请先退出它，再重新启动 Glassraft。
+
 # run-replaced = Your run has been set aside.
 run-replaced = 你之前的运行已暂存。
 

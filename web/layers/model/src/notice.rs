@@ -80,6 +80,8 @@ pub enum Notice {
     CommandFailed(CommandError),
     /// The last session, saved at this time, was restored.
     Restored(SavedAt),
+    /// The app could not be served at this usual address, for which the browser keeps the user's work.
+    UsualAddressTaken(String),
     /// An earlier version recorded the opened run, and it can take another course now.
     OlderRun,
     /// The last session cannot be restored.
@@ -94,6 +96,7 @@ impl Notice {
         !matches!(
             self,
             Self::Restored(_)
+                | Self::UsualAddressTaken(_)
                 | Self::OlderRun
                 | Self::Prepared(_)
                 | Self::QuestionReplaced

@@ -173,6 +173,18 @@ pub fn public_address() -> Option<String> {
     (!is_own && !is_file()).then_some(page)
 }
 
+/// The address at which the app is usually served, if the program that has opened this one says that it was taken. That remark is then
+/// removed, so that links do not carry it.
+pub fn take_usual_address() -> Option<String> {
+    let location = window().location();
+    let query = location.search().ok()?;
+    let port: u16 = query.strip_prefix("?usual-port=")?.parse().ok()?;
+    let history = window().history().ok()?;
+    let plain = location.pathname().ok()? + &whole_fragment();
+    let _refused = history.replace_state_with_url(&history.state().ok()?, "", Some(&plain));
+    Some(format!("http://{}:{port}/", location.hostname().ok()?))
+}
+
 /// Opens the browser's dialog for printing.
 pub fn print() {
     let _refused = window().print();

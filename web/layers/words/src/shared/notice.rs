@@ -28,6 +28,7 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
             texts::notice::not_a_text(error.to_string())
         }
         Notice::Restored(saved_at) => texts::notice::restored(when(*saved_at)),
+        Notice::UsualAddressTaken(address) => texts::notice::usual_address_taken(address),
         Notice::Prepared(done) => what_happens_if::preparation(*done),
         Notice::Verdict(text) => text.clone().into(),
         Notice::QuestionReplaced => texts::what_happens_if::replaced().into(),

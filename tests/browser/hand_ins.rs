@@ -56,6 +56,29 @@ fn dropped_files_are_read_and_a_guess_can_be_corrected() -> Result<()> {
 }
 
 #[test]
+fn marks_outlast_their_dialog_and_its_screen_but_are_never_stored() -> Result<()> {
+    with_page("hand-ins-kept", "", |page| {
+        open_dialog(page)?;
+        drop_files(page)?;
+        page.wait_for_text("marks", "Bo Miller")?;
+        crate::keyboard::press(page, "Escape")?;
+        page.wait_for_attribute("homework-dialog", "data-open", "false")?;
+        page.go_to("learn")?;
+        open_dialog(page)?;
+        page.wait_for_text("marks", "Bo Miller")?;
+        page.wait_for_text("roster-notes", "windows-1252")?;
+        let stored = page
+            .session()
+            .eval("JSON.stringify([localStorage, sessionStorage, history.state])")?;
+        ensure!(!stored.to_string().contains("Miller"), "{stored}");
+        page.reload()?;
+        open_dialog(page)?;
+        ensure!(page.count("marks")? == 0);
+        Ok(())
+    })
+}
+
+#[test]
 fn a_failed_download_of_the_module_is_explained_and_can_be_repeated() -> Result<()> {
     with_page("hand-ins-offline", "", |page| {
         open_dialog(page)?;

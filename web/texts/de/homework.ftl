@@ -4,6 +4,9 @@ title = Abgaben prüfen
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Füge pro Zeile einen Link ein oder öffne eine Tabelle aus deiner Lernplattform. Jeder Link wird in diesem Browser nachgespielt, und nichts wird hochgeladen.
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = Der Browser speichert weder Namen noch Punkte. Sichere das Ergebnis also, bevor du diesen Tab neu lädst oder schließt.
+
 # task = Task
 task = Aufgabe
 

@@ -2,6 +2,7 @@
 
 title = Check homework
 note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
+not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
 task = Task
 # The first choice in the “Task” menu: use the task that the links name.
 any-task = detect from links

@@ -4,6 +4,9 @@ title = Corregir tareas
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Pega un enlace por línea o abre una tabla exportada de tu plataforma educativa. Cada enlace se reproduce en este navegador, sin subir nada.
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = El navegador no almacena nombres ni notas, así que guarda el resultado antes de recargar o cerrar esta pestaña.
+
 # task = Task
 task = Tarea
 

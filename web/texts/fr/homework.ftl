@@ -4,6 +4,9 @@ title = Corriger les devoirs
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Collez un lien par ligne, ou ouvrez un tableau exporté de votre plateforme pédagogique. Chaque lien est rejoué dans ce navigateur, et rien n’est envoyé.
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = Le navigateur ne conserve ni les noms ni les notes. Enregistrez donc le résultat avant de recharger ou de fermer cet onglet.
+
 # task = Task
 task = Exercice
 

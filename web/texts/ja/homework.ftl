@@ -4,6 +4,9 @@ title = 宿題の確認
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = リンクを1行に1つずつ貼り付けるか、学習管理システムから書き出した表を開いてください。各リンクはこのブラウザー内で再現され、何もアップロードされません。
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = ブラウザーは氏名も点数も保存しません。このタブを再読み込みしたり閉じたりする前に、結果を保存してください。
+
 # task = Task
 task = 課題
 

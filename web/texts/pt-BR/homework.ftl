@@ -4,6 +4,9 @@ title = Corrigir tarefas
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = Cole um link por linha ou abra uma tabela exportada da sua plataforma de ensino. Cada link é reexecutado neste navegador, e nada é enviado para fora.
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = O navegador não armazena nomes nem notas, então salve o resultado antes de recarregar ou fechar esta aba.
+
 # task = Task
 task = Tarefa
 

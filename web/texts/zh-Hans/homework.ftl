@@ -4,6 +4,9 @@ title = 批改作业
 # note = Paste one link per line, or open a table exported from your learning platform. Each link is replayed in this browser, and nothing is uploaded.
 note = 每行粘贴一个链接，或打开从教学平台导出的表格。所有链接都在本浏览器中重放，不会上传任何内容。
 
+# not-stored = The browser stores no names or marks, so save the result before you reload or close this tab.
+not-stored = 浏览器不会存储姓名和分数，因此请在重新加载或关闭此标签页之前保存结果。
+
 # task = Task
 task = 任务
 

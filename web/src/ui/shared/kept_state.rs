@@ -2,7 +2,7 @@
 //! component anew.
 
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Ref, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -44,6 +44,57 @@ where
     );
     exchange(&kept, name, (run, language, (*state).clone()));
     state
+}
+
+/// A state that lasts until the page ends. Work that goes on after its component has gone can still change it. A clone is the same state.
+pub(crate) struct Lasting<T>(Rc<LastingParts<T>>);
+
+#[derive(Default)]
+struct LastingParts<T> {
+    value: RefCell<T>,
+    /// Draws the component again that has shown the value last.
+    redraw: RefCell<Option<UseForceUpdateHandle>>,
+}
+
+impl<T> Clone for Lasting<T> {
+    fn clone(&self) -> Self {
+        Self(Rc::clone(&self.0))
+    }
+}
+
+impl<T: 'static> Lasting<T> {
+    pub(crate) fn get(&self) -> Ref<'_, T> {
+        self.0.value.borrow()
+    }
+
+    /// Changes the value, and shows the result.
+    pub(crate) fn change(&self, edit: impl FnOnce(&mut T)) {
+        edit(&mut self.0.value.borrow_mut());
+        let redraw = self.0.redraw.borrow().clone();
+        if let Some(component) = redraw {
+            component.force_update();
+        }
+    }
+
+    /// A handler that is given this state along with its input.
+    pub(crate) fn callback<I: 'static>(&self, handle: impl Fn(&Self, I) + 'static) -> Callback<I> {
+        let state = self.clone();
+        Callback::from(move |input| handle(&state, input))
+    }
+}
+
+/// The lasting state with this name. Only one component may use it at a time.
+#[hook]
+pub(crate) fn use_lasting<T: Default + 'static>(name: &'static str) -> Lasting<T> {
+    let kept = use_kept();
+    let state = use_memo((), |()| {
+        let new = Lasting(Rc::<LastingParts<T>>::default());
+        let found = exchange(&kept, name, new.clone()).unwrap_or(new);
+        exchange(&kept, name, found.clone());
+        found
+    });
+    state.0.redraw.replace(Some(use_force_update()));
+    (*state).clone()
 }
 
 /// The maximum number of unfinished inputs of one kind that are kept. The oldest is forgotten first.

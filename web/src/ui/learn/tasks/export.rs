@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, OpenError};
 use crate::texts::{self, homework, told};
+use crate::ui::shared::kept_state::{Kept, Lasting, use_lasting};
 use crate::ui::shared::widgets::{Button, FileButton, OnFile, PtrEq, Select, Weight};
 use crate::words;
 
@@ -50,22 +51,29 @@ impl Opened {
             .map_err(|reason| told(&reason))
     }
 
-    fn on<T>(
+    fn on<T: 'static>(
         &self,
-        state: &UseStateHandle<State>,
+        state: &Lasting<State>,
         change: impl Fn(&mut Self, T) + 'static,
     ) -> Callback<T> {
         let earlier = self.clone();
-        let set = state.setter();
-        Callback::from(move |event| {
+        state.callback(move |shown, event| {
             let mut opened = earlier.clone();
             change(&mut opened, event);
-            set.set(Some(Ok(opened)));
+            shown.change(|it| *it = Some(Ok(opened)));
         })
     }
 }
 
 type State = Option<Result<Opened, String>>;
+
+/// The name under which the opened gradebook outlasts its dialog.
+const KEPT_AS: &str = "homework gradebook";
+
+/// Closes the gradebook, because its column was chosen for the marks of another check.
+pub(super) fn forget_gradebook(kept: &Kept) {
+    kept.borrow_mut().remove(KEPT_AS);
+}
 
 async fn open(file: File, title: &str) -> Result<Opened, String> {
     let name = file.name();
@@ -87,14 +95,17 @@ async fn open(file: File, title: &str) -> Result<Opened, String> {
 
 #[component]
 pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
-    let state = use_state(|| State::None);
-    let set = state.setter();
+    let lasting: Lasting<State> = use_lasting(KEPT_AS);
     let results = props.results.clone();
-    let on_file = OnFile::Unread(Callback::from(move |file| {
-        let set = set.clone();
+    let on_file = OnFile::Unread(lasting.callback(move |shown, file| {
+        let shown = shown.clone();
         let results = results.clone();
-        spawn_local(async move { set.set(Some(open(file, &results.title).await)) });
+        spawn_local(async move {
+            let read = open(file, &results.title).await;
+            shown.change(|it| *it = Some(read));
+        });
     }));
+    let state = lasting.get();
     let opened = state.as_ref().and_then(|read| read.as_ref().ok());
     let outcome = match &*state {
         None => None,
@@ -108,9 +119,9 @@ pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
                 <FileButton test_id="open-gradebook" input_test_id="gradebook-file" label={homework::fill_gradebook()}
                     accept=".csv,.tsv,.txt,text/csv" {on_file} />
                 if state.is_none() { <span>{ homework::gradebook_note() }</span> }
-                <>{ opened.map(|book| column_menu(book, &state)) }</>
+                <>{ opened.map(|book| column_menu(book, &lasting)) }</>
             </div>
-            <>{ opened.filter(|book| book.column.is_some()).map(|book| controls(book, filled, &state)) }</>
+            <>{ opened.filter(|book| book.column.is_some()).map(|book| controls(book, filled, &lasting)) }</>
             <div role="status">{ outcome.as_ref().map(report) }</div>
             // The button comes last, so that the teacher passes the warning first.
             <div class="button-row">{ opened.zip(filled).map(|(book, file)| save_button(&book.name, file)) }</div>
@@ -118,7 +129,7 @@ pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
     }
 }
 
-fn column_menu(opened: &Opened, state: &UseStateHandle<State>) -> Html {
+fn column_menu(opened: &Opened, state: &Lasting<State>) -> Html {
     let columns = Vec::from_iter(
         [None]
             .into_iter()
@@ -151,7 +162,7 @@ fn column_menu(opened: &Opened, state: &UseStateHandle<State>) -> Html {
 }
 
 /// The choices of scaling and of zeros.
-fn controls(opened: &Opened, filled: Option<&Filled>, state: &UseStateHandle<State>) -> Html {
+fn controls(opened: &Opened, filled: Option<&Filled>, state: &Lasting<State>) -> Html {
     let oninput = opened.on(state, |book, event: InputEvent| {
         book.out_of = event.target_unchecked_into::<HtmlInputElement>().value();
     });

@@ -12,9 +12,10 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, phrase};
+use crate::ui::shared::kept_state::{Kept, exchange, use_kept};
 use crate::ui::shared::widgets::{Button, Problem, PtrEq};
 
-use super::export::FillGradebook;
+use super::export::{FillGradebook, forget_gradebook};
 use super::{gradebook, verdicts};
 
 /// How long links are replayed at a time, in ms. In between, the app draws and takes clicks.
@@ -102,9 +103,31 @@ impl Check {
     }
 }
 
+/// A check as far as it has come, or why it cannot begin.
+type BegunCheck = Rc<Result<RefCell<Check>, String>>;
+
+/// The check that was begun last if it is that of this class, or else a new one.
+fn resume_check(kept: &Kept, class: &MarksProps) -> BegunCheck {
+    const NAME: &str = "homework check";
+    let last = exchange(kept, NAME, None::<(MarksProps, BegunCheck)>).flatten();
+    let begun = match last {
+        Some((checked, check)) if checked == *class => check,
+        _ => {
+            forget_gradebook(kept);
+            Rc::new(Check::new(class).map(RefCell::new))
+        }
+    };
+    exchange(kept, NAME, Some((class.clone(), Rc::clone(&begun))));
+    begun
+}
+
 #[component]
 pub(super) fn Marks(props: &MarksProps) -> Html {
-    let begun = use_memo(props.clone(), |class| Check::new(class).map(RefCell::new));
+    // Marking a large class takes a while, so a dialog that is opened again goes on where it was.
+    let kept = use_kept();
+    let begun = Rc::clone(&*use_memo(props.clone(), |class| {
+        resume_check(&kept, class)
+    }));
     let cancelled = use_state_eq(|| None::<MarksProps>);
     let (done, links) = (*begun)
         .as_ref()

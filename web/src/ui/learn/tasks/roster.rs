@@ -1,6 +1,5 @@
 //! Takes in what a class has handed in, says how it was read, and lets the teacher correct that.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_assignments::homework::{Content, Document, Overrides, Roster};
@@ -16,6 +15,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, ChosenFile, OpenError};
 use crate::texts;
+use crate::ui::shared::kept_state::{Lasting, use_lasting};
 use crate::ui::shared::widgets::{Button, Problem, Select, Weight};
 
 /// The encodings in which spreadsheets save CSV files.
@@ -62,23 +62,9 @@ struct State {
 }
 
 /// The state, as the event handlers share it.
-#[derive(Clone)]
-struct Form {
-    state: Rc<RefCell<State>>,
-    redraw: UseForceUpdateHandle,
-}
+type Form = Lasting<State>;
 
 impl Form {
-    fn callback<T: 'static>(&self, handle: impl Fn(&Self, T) + 'static) -> Callback<T> {
-        let form = self.clone();
-        Callback::from(move |value| handle(&form, value))
-    }
-
-    fn change(&self, edit: impl FnOnce(&mut State)) {
-        edit(&mut self.state.borrow_mut());
-        self.redraw.force_update();
-    }
-
     /// Reads other files, to which the corrections of the previous input do not apply.
     fn open(&self, files: Vec<ChosenFile>) {
         if files.is_empty() {
@@ -96,11 +82,11 @@ impl Form {
     fn check(&self) {
         self.change(|state| (state.readings, state.outcome) = (state.readings + 1, None));
         let form = self.clone();
-        let reading = self.state.borrow().readings;
+        let reading = self.get().readings;
         spawn_local(async move {
             let outcome = form.read().await.map(Rc::new);
-            if form.state.borrow().readings == reading {
-                let on_roster = form.state.borrow().on_roster.clone();
+            if form.get().readings == reading {
+                let on_roster = form.get().on_roster.clone();
                 on_roster.emit(outcome.clone().ok());
                 form.change(|state| state.outcome = Some(outcome));
             }
@@ -109,12 +95,12 @@ impl Form {
 
     async fn read(&self) -> Result<Roster, String> {
         let refused = |reason: String| texts::roster::unreadable(reason).text();
-        let files = Rc::clone(&self.state.borrow().files);
-        let encoding = self.state.borrow().encoding;
+        let files = Rc::clone(&self.get().files);
+        let encoding = self.get().encoding;
         let mut documents = if files.is_empty() {
             vec![Document::new(
                 String::new(),
-                Content::Text(self.state.borrow().text.clone()),
+                Content::Text(self.get().text.clone()),
             )]
         } else {
             browser::open_documents(&files, encoding)
@@ -130,13 +116,13 @@ impl Form {
             .map(|index| documents.remove(index))
             && let Content::Text(text) = own.content
         {
-            let on_task = self.state.borrow().on_task.clone();
+            let on_task = self.get().on_task.clone();
             on_task.emit((own.path.clone(), text));
             if documents.is_empty() {
                 return Err(texts::roster::only_task(own.path).text());
             }
         }
-        Roster::from_documents(&documents, &self.state.borrow().overrides).map_err(refused)
+        Roster::from_documents(&documents, &self.get().overrides).map_err(refused)
     }
 }
 
@@ -149,12 +135,14 @@ fn is_teachers_file(document: &Document) -> bool {
 
 #[component]
 pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
-    let form = Form {
-        state: use_mut_ref(State::default),
-        redraw: use_force_update(),
-    };
-    form.state.borrow_mut().on_roster = props.on_roster.clone();
-    form.state.borrow_mut().on_task = props.on_task.clone();
+    let form: Form = use_lasting("homework roster");
+    let on_roster = props.on_roster.clone();
+    let on_task = props.on_task.clone();
+    // Both handlers only change lasting states, so the first ones stay valid.
+    let handled = form.clone();
+    use_effect_with((), move |()| {
+        handled.change(|state| (state.on_roster, state.on_task) = (on_roster, on_task));
+    });
     let area = use_node_ref();
     let files = use_node_ref();
     let folder = use_node_ref();
@@ -173,7 +161,7 @@ pub(super) fn RosterInput(props: &RosterInputProps) -> Html {
             this.open(browser::take_chosen_files(&input));
         }
     });
-    let state = form.state.borrow();
+    let state = form.get();
     let placeholder = if state.files.is_empty() {
         texts::roster::invitation().to_owned()
     } else {

@@ -36,7 +36,7 @@ fn arrive_at(page: &Page, pause: usize) -> Result<()> {
 }
 
 /// Shows the question of a quiz, or its answer, without waiting for the run to play there.
-fn arrive_in(page: &Page, state: &str) -> Result<()> {
+pub(crate) fn arrive_in(page: &Page, state: &str) -> Result<()> {
     let skip = format!(
         "(() => {{
             const quiz = document.querySelector('[data-testid=\"quiz\"]');
@@ -48,7 +48,7 @@ fn arrive_in(page: &Page, state: &str) -> Result<()> {
 }
 
 /// Answers the question of a quiz by keyboard. Returns whether the page takes the answer for right.
-fn answer(page: &Page, letter: &str) -> Result<bool> {
+pub(crate) fn answer(page: &Page, letter: &str) -> Result<bool> {
     arrive_in(page, "Open")?;
     press(page, letter)?;
     press(page, "ArrowRight")?;

@@ -59,6 +59,7 @@ mod pointer;
 mod practice;
 mod program;
 mod remote;
+mod restarts;
 mod rows;
 mod rules;
 mod search;

@@ -333,6 +333,21 @@ impl Page {
         self.wait_until_ready()
     }
 
+    /// Does what closing the browser and opening the app's plain address does: the tab loses its storage, its history and its address.
+    pub(crate) fn restart(&self) -> Result<()> {
+        self.restart_at_own_speed()?;
+        self.set_pace(FASTEST)
+    }
+
+    /// Like [`Page::restart`], but leaves the speed as the app restores it.
+    pub(crate) fn restart_at_own_speed(&self) -> Result<()> {
+        let session = self.session();
+        session.run("sessionStorage.testRestart = true", &[])?;
+        session.go(&self.browser.url(""))?;
+        session.developer_tools("Page.resetNavigationHistory", &json!({}))?;
+        self.wait_until_shown()
+    }
+
     /// Stops the host of the page, as if the network was down.
     pub(crate) fn stop_server(&self) {
         self.browser.stop_server();

@@ -25,7 +25,7 @@ const IN_DATABASE: &str = "
 const CLOSE: &str = "} finally { database.close(); }";
 
 /// Runs a script with access to the saved sessions.
-fn in_database(page: &Page, body: &str) -> Result<serde_json::Value> {
+pub(crate) fn in_database(page: &Page, body: &str) -> Result<serde_json::Value> {
     let script = format!("{IN_DATABASE} {body} {CLOSE}");
     page.session().run(&script, &[])
 }
@@ -60,7 +60,7 @@ pub(crate) struct PageState {
     branches: String,
 }
 
-fn page_state(page: &Page) -> Result<PageState> {
+pub(crate) fn page_state(page: &Page) -> Result<PageState> {
     page.two_frames()?;
     Ok(PageState {
         event: page.event()?,
@@ -98,7 +98,7 @@ pub(crate) fn create_fork(page: &Page) -> Result<PageState> {
     page_state(page)
 }
 
-fn check_page_state(page: &Page, expected: &PageState) -> Result<()> {
+pub(crate) fn check_page_state(page: &Page, expected: &PageState) -> Result<()> {
     wait_until_event(page, &format!("=== {}", expected.event))?;
     let found = page_state(page)?;
     ensure!(found == *expected, "expected {expected:?}, found {found:?}");

@@ -30,7 +30,12 @@ pub(crate) fn script(clock: Clock, seed: u64) -> String {
         Clock::Owned => include_str!("owned_clock.js"),
         Clock::Real => include_str!("real_clock.js"),
     };
-    [clock, SHARE_CLOCK, include_str!("random.js")]
-        .map(|part| format!("(seed => {{ {part} }})({seed});\n"))
-        .concat()
+    [
+        clock,
+        SHARE_CLOCK,
+        include_str!("restart.js"),
+        include_str!("random.js"),
+    ]
+    .map(|part| format!("(seed => {{ {part} }})({seed});\n"))
+    .concat()
 }

@@ -4,11 +4,12 @@ use std::fmt;
 
 use glassraft_base::{NodeId, Wording, wording};
 use glassraft_console::notation;
+use serde::{Deserialize, Serialize};
 
 use crate::error::PracticeError;
 
-/// The answer to one part of a question.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The answer to one part of a question. The app stores unfinished answers with the names of the variants, so these must not change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Value {
     /// Yes or no.
     Flag(bool),

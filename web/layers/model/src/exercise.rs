@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_practice::{
-    Answer, Feedback, Input, Kind, LessonForm, PracticeError, Question, QuestionId, Value,
+    Answer, Feedback, Input, Kind, LessonForm, Part, PracticeError, Question, QuestionId, Value,
 };
 
 /// The parameter of an address that names the question.
@@ -53,6 +53,22 @@ impl Exercise {
     pub fn enter(&mut self, part: usize, value: Option<Value>) {
         if let (Some(given), None) = (self.given.get_mut(part), &self.feedback) {
             *given = value;
+        }
+    }
+
+    /// Takes up what the student had entered earlier, unless it does not suit this question.
+    pub fn resume(&mut self, given: &[Option<Value>]) {
+        let parts = self.question.parts();
+        let suits = |(part, value): (&Part, &Option<Value>)| match (part.input(), value) {
+            (Input::Choice(choices), Some(chosen)) => choices.contains(chosen),
+            (Input::Nodes(known), Some(Value::Nodes(chosen))) => {
+                chosen.iter().all(|node| known.contains(node))
+            }
+            (Input::Log { .. }, Some(Value::Log(_))) | (_, None) => true,
+            (Input::Log { .. } | Input::Nodes(_), Some(_)) => false,
+        };
+        if parts.len() == given.len() && parts.iter().zip(given).all(suits) {
+            self.given = given.to_vec();
         }
     }
 
@@ -108,6 +124,20 @@ mod tests {
             let fragment = Exercise::new(id, keeps_kind).to_fragment();
             let expected = PracticeLink::Question { id, keeps_kind };
             assert_eq!(PracticeLink::read(&fragment), Some(Ok(expected)));
+        }
+    }
+
+    #[test]
+    fn only_entries_that_suit_the_question_are_taken_up() {
+        for kind in Kind::ALL {
+            let untouched = Exercise::new(QuestionId::new(*kind, 7), false);
+            let mut exercise = untouched.clone();
+            exercise.resume(&[]);
+            exercise.resume(&vec![Some(Value::Number(u64::MAX)); untouched.given.len()]);
+            assert_eq!(exercise, untouched);
+            let right = untouched.question.right();
+            exercise.resume(&Vec::from_iter(right.values().iter().cloned().map(Some)));
+            assert_eq!(exercise.answer().as_ref(), Some(right));
         }
     }
 

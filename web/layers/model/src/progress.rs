@@ -6,10 +6,10 @@ use std::rc::Rc;
 use glassraft_assignments::Work;
 use glassraft_lessons::lesson::{BuiltInLesson, built_in_lessons};
 use glassraft_lessons::task::BuiltInTask;
-use glassraft_practice::{Feedback, Record};
+use glassraft_practice::{Feedback, Record, Value};
 use serde::{Deserialize, Serialize};
 
-use super::path::{Item, lesson_named, parsed};
+use super::path::{Item, parsed};
 use super::quiz::QuizQuestion;
 
 /// A question no longer comes back after so many right answers, each on another day.
@@ -20,6 +20,9 @@ const MAX_HINTED_TASKS: usize = 100;
 
 /// The maximum number of assignments whose work is kept. The one that was left longest ago is forgotten first.
 const MAX_WORKS: usize = 50;
+
+/// The maximum number of half-answered questions of assignments that are kept. The oldest is forgotten first.
+const MAX_UNFINISHED: usize = 50;
 
 /// Titles that built-in tasks had in earlier releases, each with the name of its task. Hints are stored by title.
 const FORMER_TITLES: [(&str, &str); 9] = [
@@ -65,6 +68,8 @@ pub enum Advance {
     Hinted(String),
     /// The student has begun or changed this work on an assignment.
     Worked(Rc<Work>),
+    /// The student has entered these values into the parts of an assignment's question, which has this variant.
+    Entered(u64, Vec<Option<Value>>),
     /// The student has loaded the progress of another device.
     Loaded(Rc<Progress>),
 }
@@ -106,6 +111,9 @@ pub struct Progress {
     mistakes: Vec<Mistake>,
     /// The titles of tasks, oldest first, each with the number of its shown hints.
     hints: Vec<(String, usize)>,
+    /// The half-answered questions of assignments by their variants, oldest first. A work holds only complete answers.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unfinished: Vec<(u64, Vec<Option<Value>>)>,
 }
 
 impl Progress {
@@ -129,6 +137,7 @@ impl Progress {
             }
             Advance::Hinted(title) => self.show_hints(title, self.hints(title).saturating_add(1)),
             Advance::Worked(work) => self.add_work(work),
+            Advance::Entered(variant, given) => self.enter(*variant, given),
             Advance::Loaded(other) => self.merge(other),
         }
     }
@@ -139,6 +148,26 @@ impl Progress {
             self.hints.remove(0);
         }
         self.hints.push((title.to_owned(), shown));
+    }
+
+    fn enter(&mut self, variant: u64, given: &[Option<Value>]) {
+        self.unfinished.retain(|(other, _)| *other != variant);
+        if !given.contains(&None) {
+            return;
+        }
+        if self.unfinished.len() >= MAX_UNFINISHED {
+            self.unfinished.remove(0);
+        }
+        self.unfinished.push((variant, given.to_vec()));
+    }
+
+    /// What the student has entered into the question with this variant, if a part is still open.
+    pub fn unfinished(&self, variant: u64) -> Option<&[Option<Value>]> {
+        let (_, given) = self
+            .unfinished
+            .iter()
+            .find(|(other, _)| *other == variant)?;
+        Some(given)
     }
 
     pub fn add_work(&mut self, work: &Work) {
@@ -182,6 +211,9 @@ impl Progress {
         }
         for (title, shown) in &other.hints {
             self.show_hints(title, self.hints(title).max(*shown));
+        }
+        for (variant, given) in &other.unfinished {
+            self.enter(*variant, given);
         }
         for work in &other.works {
             self.add_work(work);
@@ -301,17 +333,14 @@ impl Progress {
 impl Mistake {
     /// The question that was answered wrongly; `None` if the lesson no longer asks one at this step.
     fn question(&self) -> Option<QuizQuestion> {
-        let lesson = lesson_named(&self.lesson)?;
-        let step = parsed(lesson)
-            .steps_with_question()
-            .find(|step| *step == self.step)?;
-        Some(QuizQuestion { lesson, step })
+        QuizQuestion::at(&self.lesson, self.step)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::path::lesson_named;
 
     fn lesson(name: &str) -> &'static BuiltInLesson {
         lesson_named(name).unwrap()

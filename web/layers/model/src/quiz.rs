@@ -1,23 +1,52 @@
 //! Questions of several lessons, asked one after the other.
 
-use glassraft_lessons::lesson::{BuiltInLesson, PlayedQuestion, Text};
+use glassraft_lessons::lesson::{BuiltInLesson, PlayedQuestion, Span, SpanStyle, Text};
 use rand::SeedableRng as _;
 use rand::seq::SliceRandom as _;
 use rand_pcg::Pcg32;
+use serde::{Deserialize, Serialize};
+
+use super::path::{lesson_named, parsed};
 
 /// The maximum number of questions in a quiz.
 const MAX_QUESTIONS: usize = 12;
 
 /// The question at a step of a lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(into = "(String, usize)", try_from = "(String, usize)")]
 pub struct QuizQuestion {
     pub lesson: &'static BuiltInLesson,
     /// The index of the step.
     pub step: usize,
 }
 
+impl QuizQuestion {
+    /// The question at a step of the lesson with this name; `None` if this release asks none there.
+    pub(super) fn at(name: &str, step: usize) -> Option<Self> {
+        let lesson = lesson_named(name)?;
+        let is_asked = parsed(lesson)
+            .steps_with_question()
+            .any(|asked| asked == step);
+        is_asked.then_some(Self { lesson, step })
+    }
+}
+
+impl From<QuizQuestion> for (String, usize) {
+    fn from(question: QuizQuestion) -> Self {
+        (question.lesson.name.to_owned(), question.step)
+    }
+}
+
+impl TryFrom<(String, usize)> for QuizQuestion {
+    type Error = &'static str;
+
+    fn try_from((name, step): (String, usize)) -> Result<Self, Self::Error> {
+        Self::at(&name, step).ok_or("no lesson has this question")
+    }
+}
+
 /// Which questions a quiz asks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum QuizKind {
     /// The questions that were answered wrongly on an earlier day.
     Again,
@@ -26,18 +55,21 @@ pub enum QuizKind {
 }
 
 /// How a question of a quiz was answered.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct QuizAnswer {
     pub question: QuizQuestion,
     pub is_right: bool,
     /// The sentence to remember from the question's lesson.
+    #[serde(with = "stored_text")]
     pub remember: Option<Text>,
 }
 
 /// A quiz that is under way, or its result.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Quiz {
     pub kind: QuizKind,
+    /// The number from which the order of the questions, their runs and the order of their answers follow.
+    pub seed: u64,
     pub questions: Vec<QuizQuestion>,
     /// The index of the question that is shown; `None` once the quiz is over.
     pub present: Option<usize>,
@@ -58,6 +90,7 @@ impl Quiz {
         order.truncate(MAX_QUESTIONS);
         (!order.is_empty()).then(|| Self {
             kind,
+            seed,
             questions: order.into_iter().map(|index| all[index]).collect(),
             present: Some(0),
             answers: Vec::new(),
@@ -67,6 +100,11 @@ impl Quiz {
     /// The question that is shown.
     pub fn question(&self) -> Option<QuizQuestion> {
         self.questions.get(self.present?).copied()
+    }
+
+    /// The number that chooses the run of the shown question and the order of its answers, so that both are the same after a reload.
+    pub fn question_seed(&self) -> u64 {
+        self.seed.wrapping_add(self.present.unwrap_or(0) as u64)
     }
 
     /// The answer to the question that is shown.
@@ -90,6 +128,45 @@ pub fn shuffle_answers(question: &mut PlayedQuestion, seed: u64) {
         .map(|&from| (answers[from].clone(), reasons[from].clone()))
         .unzip();
     *right = order.iter().take_while(|&from| from != right).count();
+}
+
+/// Stores a text as it is shown, without what it was made of.
+mod stored_text {
+    use serde::{Deserializer, Serializer};
+
+    use super::{Deserialize, Serialize, Span, SpanStyle, Text};
+
+    #[derive(Serialize, Deserialize)]
+    #[serde(remote = "SpanStyle")]
+    enum StoredStyle {
+        Plain,
+        Strong,
+        Code,
+    }
+
+    #[derive(Serialize, Deserialize)]
+    struct StoredSpan(String, #[serde(with = "StoredStyle")] SpanStyle);
+
+    #[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
+    pub(super) fn serialize<S: Serializer>(text: &Option<Text>, to: S) -> Result<S::Ok, S::Error> {
+        let store = |span: &Span| StoredSpan(span.text.clone(), span.style);
+        text.as_ref()
+            .map(|shown| Vec::from_iter(shown.spans.iter().map(store)))
+            .serialize(to)
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Option<Text>, D::Error> {
+        let Some(spans) = Option::<Vec<StoredSpan>>::deserialize(from)? else {
+            return Ok(None);
+        };
+        let mut shown = Text::default();
+        for StoredSpan(text, style) in spans {
+            shown.spans.push(Span { text, style });
+        }
+        Ok(Some(shown))
+    }
 }
 
 #[cfg(test)]

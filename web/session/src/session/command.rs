@@ -226,6 +226,8 @@ pub enum AssignmentCommand {
     Resume(Rc<Work>),
     /// Store a changed answer or explanation.
     Save(Rc<Work>),
+    /// Store what has been entered into the parts of the question with this variant, even if some are still open.
+    Enter(u64, Vec<Option<glassraft_practice::Value>>),
     /// Ask for the student's name again.
     ChangeStudent,
     OpenTask(TaskToOpen),

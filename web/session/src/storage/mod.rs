@@ -9,10 +9,13 @@
 //! and locks ([`tab`]). So no two tabs write the same session, a reloaded page finds its own
 //! again, and an unlocked session belongs to a tab that was closed or has crashed.
 //!
-//! [`startup`] decides which session a new page opens. Without a database (in a private
-//! window, for example) the page works, and saves nothing.
+//! [`startup`] decides which session a new page opens, and [`catching_up`] adds what only its address has. The [`bookmark`] makes a
+//! restart of the browser work like a reload. Without a database (in a private window, for example) the page works, and saves no
+//! sessions.
 
 mod autosave;
+mod bookmark;
+mod catching_up;
 mod database;
 mod own_run;
 mod progress;
@@ -25,5 +28,7 @@ pub use progress::is_stored;
 pub use sessions::{SessionStorage, to_text};
 pub use startup::{StartupState, load_startup};
 
+pub(crate) use bookmark::{Bookmark, Lifetime};
 pub(crate) use own_run::OwnRunNote;
 pub(crate) use progress::{latest_progress, store_advance, stored_progress};
+pub(crate) use tab::{LECTURE_CLOCK_KEY, LECTURE_KEY};

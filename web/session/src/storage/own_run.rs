@@ -4,8 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::browser;
 
-/// The key of the note in the tab's storage.
-const KEY: &str = "glassraft.own-run";
+use super::tab::OWN_RUN_KEY;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct OwnRunNote {
@@ -13,7 +12,11 @@ pub(crate) struct OwnRunNote {
     pub(crate) key: u64,
     /// The id under which the run is saved with all its branches, if the user has changed it.
     pub(crate) id: Option<String>,
-    /// The link to the shown moment and its view, which also serves if the database fails.
+    /// Whether another tab may write to that id, so that this tab only reads it.
+    #[serde(default)]
+    pub(crate) is_copy: bool,
+    /// The link to the shown moment and its view, which also serves if the database fails. It has no run if that is too long for a link,
+    /// or was still being restored.
     pub(crate) link: String,
     /// How many of the first actions are the app's own.
     pub(crate) prepared: u64,
@@ -21,14 +24,14 @@ pub(crate) struct OwnRunNote {
 }
 
 impl OwnRunNote {
-    pub(super) fn read() -> Option<Self> {
-        serde_json::from_str(&browser::stored_in_tab(KEY)?).ok()
+    pub(crate) fn read() -> Option<Self> {
+        serde_json::from_str(&browser::stored_in_tab(OWN_RUN_KEY)?).ok()
     }
 
     /// Stores a note, or removes it because the run is on the screen again.
     pub(crate) fn write(note: Option<&Self>) {
         browser::store_in_tab(
-            KEY,
+            OWN_RUN_KEY,
             &serde_json::to_string(&note).expect("a note is plain data"),
         );
     }

@@ -116,7 +116,9 @@ impl SessionStorage {
         if ids.is_empty() {
             return Ok(());
         }
-        let locked = tab::locked_ids().await;
+        let mut locked = tab::locked_ids().await;
+        // Without locks, only this tab's own sessions are known to be in use.
+        locked.extend([self.0.lock.id(), self.0.set_aside.id()]);
         ids.retain(|id| !locked.contains(id));
         database.delete(&ids).await
     }

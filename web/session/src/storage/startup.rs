@@ -4,25 +4,27 @@
 //! - After a reload, a crash or a step in the history the address is the one that this tab's
 //!   own session has written. So that session is restored, with all branches and at the same
 //!   moment.
-//! - A page without a link restores the newest session that no other tab has locked, if the
-//!   user did anything in it, and shows a notice.
-//! - If the tab showed anything but the user's own run, that run is restored as well, and waits as it did.
+//! - A new tab without a link continues the tab in which the user worked last, by way of its [`Bookmark`], and shows a notice.
+//! - If there is no such tab, a page without a link restores the newest session that no other tab has locked, if the user did anything
+//!   in it.
+//! - If the page shows anything but the user's own run, that run is restored as well, and waits as it did.
 //! - An embedded page restores and saves nothing: a page can embed several, and their tab has only
 //!   one session.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_lessons::task::TaskSource;
-use glassraft_share::{Start, link};
+use glassraft_share::link;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{
-    Notice, PageView, Screen, SessionSummary, SessionToOpen, StorageError, TaskToOpen,
+    Notice, PageView, SavedAt, Screen, SessionSummary, SessionToOpen, StorageError, TaskToOpen,
 };
 
+use super::bookmark::Bookmark;
+use super::catching_up::{Newer, catch_up};
 use super::database::Database;
 use super::own_run::OwnRunNote;
 use super::sessions::SessionStorage;
@@ -45,6 +47,9 @@ pub struct StartupState {
 
 /// Calls `done` with what the page starts with.
 pub fn load_startup(done: impl FnOnce(StartupState) + 'static) {
+    if PageView::split(&browser::fragment()).1 == PageView::Embedded {
+        return done(StartupState::default());
+    }
     let done = Rc::new(RefCell::new(Some(done)));
     let storage = SessionStorage::default();
     let timeout = {
@@ -55,147 +60,204 @@ pub fn load_startup(done: impl FnOnce(StartupState) + 'static) {
                 // Saving starts when the database opens later.
                 done(StartupState {
                     storage,
-                    own_run: own_run_note().map(|note| (OwnRunNote { id: None, ..note }, None)),
+                    own_run: OwnRunNote::read().map(|note| (OwnRunNote { id: None, ..note }, None)),
                     ..StartupState::default()
                 });
             }
         })
     };
     spawn_local(async move {
-        let (session, notice) = match find_session(&storage).await {
-            Ok(found) => found.unzip(),
-            // The dialog of sessions says so when the user opens it.
-            Err(StorageError::Unavailable) => (None, None),
-            Err(error) => (None, Some(Some(Notice::RestoreFailed(error)))),
+        let mut context = StartupContext::read().await;
+        let is_plain = !context.has_link;
+        let is_new_tab = context.own_id.is_none() && done.borrow().is_some();
+        let resumed_at = if is_plain && is_new_tab {
+            context.continue_closed_tab()
+        } else {
+            None
         };
-        let own_run = find_own_run(&storage).await;
+        let mut state = StartupState {
+            notice: resumed_at.map(Notice::Restored),
+            storage,
+            ..StartupState::default()
+        };
+        match state.restore(&context, is_plain).await {
+            // The dialog of sessions says that there is no database when the user opens it.
+            Ok(()) | Err(StorageError::Unavailable) => {}
+            Err(error) => state.notice = Some(Notice::RestoreFailed(error)),
+        }
+        state.own_run = find_own_run(&state.storage, &context).await;
         drop(timeout);
         if let Some(done) = done.take() {
-            done(StartupState {
-                session,
-                own_run,
-                notice: notice.flatten(),
-                storage,
-            });
+            done(state);
         }
     });
 }
 
-fn own_run_note() -> Option<OwnRunNote> {
-    OwnRunNote::read().filter(|_| PageView::split(&browser::fragment()).1 != PageView::Embedded)
+impl StartupState {
+    /// Opens the database, and finds the session to restore. `is_plain` says that the page was opened without a link.
+    async fn restore(
+        &mut self,
+        context: &StartupContext,
+        is_plain: bool,
+    ) -> Result<(), StorageError> {
+        let database = Database::open().await?;
+        let list = database.summaries().await;
+        self.storage.set_database(database);
+        let sessions = list?.sessions;
+        let address = browser::fragment();
+        let (fragment, _) = PageView::split(&address);
+        if !Screen::is_cover(fragment)
+            && let Some(selected) = select(&sessions, context)
+        {
+            self.session = read_selected(&self.storage, &selected, fragment).await?;
+            if selected.show_notice {
+                self.notice = Some(Notice::Restored(selected.summary.saved_at));
+            }
+            if self.session.is_some() && is_own_run(selected.summary) {
+                return Ok(());
+            }
+        }
+        if is_plain {
+            note_last_own_run(&sessions, context);
+        }
+        Ok(())
+    }
 }
 
-async fn find_own_run(storage: &SessionStorage) -> Option<(OwnRunNote, Option<SessionToOpen>)> {
-    let mut note = own_run_note()?;
-    let saved = match &note.id {
-        Some(id) => storage.read(id).await.ok(),
-        None => None,
+fn is_own_run(summary: &SessionSummary) -> bool {
+    summary.name.is_none() && !summary.is_borrowed && summary.task().is_none()
+}
+
+/// Lets the run that the user changed last wait behind the screen, unless the tab knows of one that they have changed.
+fn note_last_own_run(sessions: &[SessionSummary], context: &StartupContext) {
+    if OwnRunNote::read().is_some_and(|note| note.id.is_some()) {
+        return;
+    }
+    let last = sessions.iter().find(|summary| {
+        is_own_run(summary) && summary.has_changes() && !context.locked_ids.contains(&summary.id)
+    });
+    if let Some(summary) = last {
+        OwnRunNote::write(Some(&OwnRunNote {
+            key: browser::random(),
+            id: Some(summary.id.clone()),
+            is_copy: !context.has_locks,
+            link: String::new(),
+            prepared: summary.prepared,
+            playing: summary.playing,
+        }));
+    }
+}
+
+async fn find_own_run(
+    storage: &SessionStorage,
+    context: &StartupContext,
+) -> Option<(OwnRunNote, Option<SessionToOpen>)> {
+    let mut note = OwnRunNote::read()?;
+    let Some(id) = note.id.clone() else {
+        return Some((note, None));
     };
-    // A duplicated tab has a copy of the note, and must not write to the same session.
-    let taken = if tab::navigation_type() == NavigationType::Reload {
-        Vec::new()
-    } else {
-        tab::locked_ids().await
-    };
-    note.id.take_if(|id| saved.is_none() || taken.contains(id));
+    if !context.may_keep(&id) {
+        note.is_copy = true;
+        OwnRunNote::write(Some(&note));
+    }
+    let fragment = link::fragment_of(&note.link);
+    let mut saved = storage.read(&id).await.ok();
+    saved.take_if(|session| !fragment.is_empty() && !catch_up(session, &fragment, Newer::Link));
+    if saved.is_none() || note.is_copy {
+        note.id = None;
+    }
     Some((note, saved))
 }
 
-/// The session to restore, with a notice if it is not obvious why.
-async fn find_session(
+/// Reads the selected session; `None` if the fragment of the address names another run.
+async fn read_selected(
     storage: &SessionStorage,
-) -> Result<Option<(SessionToOpen, Option<Notice>)>, StorageError> {
-    let address = browser::fragment();
-    let (fragment, page) = PageView::split(&address);
-    if page == PageView::Embedded {
-        return Ok(None);
-    }
-    let database = Database::open().await?;
-    let list = database.summaries().await;
-    storage.set_database(database);
-    let sessions = list?.sessions;
-    if Screen::is_cover(fragment) {
-        return Ok(None);
-    }
-    let context = StartupContext {
-        navigation: tab::navigation_type(),
-        has_link: !fragment.is_empty(),
-        own_id: tab::stored_id(),
-        has_locks: tab::has_locks(),
-        locked_ids: tab::locked_ids().await,
-    };
-    let Some(selected) = select(&sessions, &context) else {
-        return Ok(None);
-    };
+    selected: &SelectedSession<'_>,
+    fragment: &str,
+) -> Result<Option<SessionToOpen>, StorageError> {
     let summary = selected.summary;
-    let SessionToOpen {
-        mut session,
-        material,
-        ..
-    } = storage.read(&summary.id).await?;
-
-    if context.has_link && fragment != summary.fragment {
-        // The address and the session are not saved at the same time. Either can have more actions, or they are two
-        // different runs.
-        let run = match TaskSource::from_fragment(fragment) {
-            Some(Ok((_, Some(run)))) => run,
-            Some(_) => return Ok(None),
-            None => link::run_in(fragment).unwrap_or(fragment),
-        };
-        let Ok(mut linked) = link::decode(run, Start::default()) else {
-            return Ok(None);
-        };
-        // Runs of different behaviours cannot be compared step by step. The session is then at least as new.
-        let behaviour = session.branches.setup.behaviour;
-        let is_same_behaviour = linked.setup.behaviour == behaviour;
-        linked.setup.behaviour = behaviour;
-        let fits = if is_same_behaviour {
-            session.branches.contains(&linked) || session.branches.extend_active(&linked)
-        } else {
-            (&linked.setup, linked.seed) == (&session.branches.setup, session.branches.seed)
-        };
-        // The address says to which lesson or task the run belongs, if to any.
-        let is_within = material.as_ref().map_or(run == fragment, |own| {
-            fragment.starts_with(&format!("{own}&"))
-        });
-        if !fits || !is_within && summary.task().is_none() {
-            return Ok(None);
-        }
-    }
-    let session = SessionToOpen {
-        session,
-        material,
+    let mut saved = SessionToOpen {
         id: selected.keep_id.then(|| summary.id.clone()),
         playing: summary.playing,
         speed: summary.speed(),
-        task: if context.has_link {
-            TaskToOpen::of(fragment, summary.task_owner)
-        } else {
-            summary.task()
-        },
+        task: summary.task(),
         // A copy is worth keeping once the user does anything in it.
         prepared: if selected.keep_id {
             summary.prepared
         } else {
             summary.actions
         },
+        ..storage.read(&summary.id).await?
     };
-    let notice = selected
-        .show_notice
-        .then_some(Notice::Restored(summary.saved_at));
-    Ok(Some((session, notice)))
+    if fragment.is_empty() {
+        return Ok(Some(saved));
+    }
+    if fragment != summary.fragment && !catch_up(&mut saved, fragment, newer_of(summary)) {
+        return Ok(None);
+    }
+    saved.task = TaskToOpen::of(fragment, summary.task_owner);
+    Ok(Some(saved))
 }
 
-/// The input of [`select`].
+/// Whether a session or the address is newer. The address bar lags behind the tab's bookmark, so only that can tell.
+fn newer_of(summary: &SessionSummary) -> Newer {
+    let newest = Bookmark::of_this_tab().map(|bookmark| link::fragment_of(&bookmark.fragment));
+    if newest.is_none_or(|fragment| PageView::split(&fragment).0 == summary.fragment) {
+        Newer::Session
+    } else {
+        Newer::Link
+    }
+}
+
+/// What a new page knows about its tab and the others.
 struct StartupContext {
     navigation: NavigationType,
     has_link: bool,
     /// The id that this tab had before.
     own_id: Option<String>,
+    /// Whether the tab's notes may be a copy of those of another tab that is still open.
+    has_copied_notes: bool,
     /// Whether tabs lock their sessions.
     has_locks: bool,
     /// The ids that any tab has locked.
     locked_ids: Vec<String>,
+}
+
+impl StartupContext {
+    async fn read() -> Self {
+        Self {
+            navigation: tab::navigation_type(),
+            has_link: !PageView::split(&browser::fragment()).0.is_empty(),
+            own_id: tab::stored_id(),
+            has_copied_notes: tab::mark_as_open(),
+            has_locks: tab::has_locks(),
+            locked_ids: tab::locked_ids().await,
+        }
+    }
+
+    /// Takes over the address and the notes of the tab in which the user worked last, and returns when that was.
+    fn continue_closed_tab(&mut self) -> Option<SavedAt> {
+        // An address that only says how to show the app, such as `#view=present`, asks for the user's own run.
+        if !browser::fragment().is_empty() {
+            return None;
+        }
+        let saved_at = Bookmark::take_over(&self.locked_ids)?;
+        self.navigation = NavigationType::BackForward;
+        self.has_link = true;
+        self.own_id = tab::stored_id();
+        self.has_copied_notes = true;
+        Some(saved_at)
+    }
+
+    /// Whether this tab may go on writing to an id that it has found in its notes.
+    fn may_keep(&self, id: &str) -> bool {
+        if !self.has_locks {
+            return !self.has_copied_notes;
+        }
+        // After a reload, the previous page may still hold the lock.
+        let is_reloaded = self.navigation == NavigationType::Reload && !self.has_copied_notes;
+        is_reloaded || !self.locked_ids.iter().any(|locked| locked == id)
+    }
 }
 
 /// The session to restore.
@@ -220,8 +282,7 @@ fn select<'a>(
         return Some(SelectedSession {
             summary,
             show_notice: false,
-            // After a reload, the previous page may still hold the lock.
-            keep_id: context.navigation == NavigationType::Reload || !is_locked(summary),
+            keep_id: context.may_keep(&summary.id),
         });
     }
     if context.has_link {
@@ -234,7 +295,7 @@ fn select<'a>(
     Some(SelectedSession {
         summary: own.or(candidates.first().copied())?,
         show_notice: true,
-        keep_id: context.has_locks || own.is_some(),
+        keep_id: context.has_locks || own.is_some_and(|summary| context.may_keep(&summary.id)),
     })
 }
 
@@ -261,6 +322,7 @@ mod tests {
             navigation,
             has_link,
             own_id: own.map(str::to_owned),
+            has_copied_notes: false,
             has_locks: true,
             locked_ids: held.iter().map(|id| (*id).to_owned()).collect(),
         }
@@ -295,6 +357,17 @@ mod tests {
         let copied = context(NavigationType::BackForward, true, Some("own"), &["own"]);
         let copy = Some(("own".to_owned(), false, false));
         assert_eq!(selected(&cards, &copied), copy);
+        // Browsers differ in what they call the loading of a duplicate.
+        for navigation in [NavigationType::BackForward, NavigationType::Reload] {
+            for (has_locks, held) in [(true, &["own"][..]), (false, &[])] {
+                let duplicate = StartupContext {
+                    has_copied_notes: true,
+                    has_locks,
+                    ..context(navigation, true, Some("own"), held)
+                };
+                assert_eq!(selected(&cards, &duplicate), copy);
+            }
+        }
     }
 
     #[test]

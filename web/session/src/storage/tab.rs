@@ -1,12 +1,12 @@
-//! The session id of this tab.
+//! What this tab notes for itself, above all the id of its session.
 //!
-//! The id is in the tab's `sessionStorage`, which survives a reload and a crash of the page. A
-//! duplicated tab gets a copy of it. So each tab also holds a lock (Web Locks API) on its id,
-//! which the browser releases when the page ends for any reason. In a browser without locks a
-//! duplicated tab writes the same session.
+//! The notes are in the tab's `sessionStorage`, which survives a reload and a crash of the page. A duplicated tab gets a copy of them,
+//! and must not write to the same session. So each tab also holds a lock (Web Locks API) on its id, which the browser releases when the
+//! page ends for any reason. A page that comes over plain HTTP has no locks, and relies on [`mark_as_open`] instead.
 
 use std::cell::RefCell;
 
+use gloo::events::EventListener;
 use gloo::utils::window;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::closure::Closure;
@@ -15,8 +15,20 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::browser;
 
-/// The key of the id in `sessionStorage`.
-const STORAGE_KEY: &str = "glassraft.session";
+/// The key in the tab's storage for the id of its session.
+pub(super) const SESSION_KEY: &str = "glassraft.session";
+
+/// The key in the tab's storage for the note on the user's own run.
+pub(super) const OWN_RUN_KEY: &str = "glassraft.own-run";
+
+/// The key in the tab's storage for the lecture with its place. While the lecturer improvises, the address holds the run instead.
+pub(crate) const LECTURE_KEY: &str = "glassraft.lecture";
+
+/// The key in the tab's storage for the time at which the lecture began.
+pub(crate) const LECTURE_CLOCK_KEY: &str = "glassraft.lecture-clock";
+
+/// The key in the tab's storage that is `true` for as long as a page of the app is open.
+const OPEN_KEY: &str = "glassraft.open";
 
 /// The prefix of the locks' names.
 const LOCK_PREFIX: &str = "glassraft.session.";
@@ -47,18 +59,18 @@ pub(super) fn navigation_type() -> NavigationType {
 
 /// The id that this tab had before.
 pub(super) fn stored_id() -> Option<String> {
-    window()
-        .session_storage()
-        .ok()??
-        .get_item(STORAGE_KEY)
-        .ok()?
+    browser::stored_in_tab(SESSION_KEY)
 }
 
-fn store_id(id: &str) {
-    if let Ok(Some(storage)) = window().session_storage() {
-        // Without a stored id, a reload opens the run of the address.
-        let _optional = storage.set_item(STORAGE_KEY, id);
+/// Marks the tab's notes as in use until this page ends, and returns whether they were marked already. If so, they were copied from a
+/// tab that is still open, or their page has crashed.
+pub(super) fn mark_as_open() -> bool {
+    let was_open = browser::stored_in_tab(OPEN_KEY).is_some_and(|mark| mark == "true");
+    browser::store_in_tab(OPEN_KEY, "true");
+    for (event, mark) in [("pagehide", "false"), ("pageshow", "true")] {
+        EventListener::new(&window(), event, |_| browser::store_in_tab(OPEN_KEY, mark)).forget();
     }
+    was_open
 }
 
 /// A new random id.
@@ -100,7 +112,7 @@ impl SessionLock {
 
     /// Locks and stores another id, and releases the one before.
     pub(super) fn acquire(&self, id: String) {
-        store_id(&id);
+        browser::store_in_tab(SESSION_KEY, &id);
         self.hold(id);
     }
 

@@ -6,7 +6,7 @@ use glassraft_component::component;
 use icondata_lu::LuX;
 use yew::prelude::*;
 
-use crate::model::{Notice, PageView};
+use crate::model::{Notice, PageView, Screen};
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::ui::shared::dates;
 use crate::ui::shared::widgets::{Button, Weight, phrase_html};
@@ -57,7 +57,7 @@ fn notice_html(store: &Store, notice: &Notice) -> Html {
     html! {
         <div class="notice" role="alert">
             <p data-testid="notice">{ phrase_html(&dates::notice(notice)) }</p>
-            if let Some((test_id, label, command)) = offer(notice) {
+            if let Some((test_id, label, command)) = offer(notice, &store.view()) {
                 <Button {test_id} {label} onclick={store.on_click(command)} />
             }
             <Button test_id="dismiss-notice" class="dismiss" label={texts::common::dismiss()} icon={LuX} is_icon_only=true
@@ -67,9 +67,9 @@ fn notice_html(store: &Store, notice: &Notice) -> Html {
 }
 
 /// The name for tests, the label and the command of the button that a notice offers.
-fn offer(notice: &Notice) -> Option<(&'static str, String, SessionCommand)> {
+fn offer(notice: &Notice, view: &View) -> Option<(&'static str, String, SessionCommand)> {
     Some(match notice {
-        Notice::Restored(_) => (
+        Notice::Restored(_) if view.screen == Screen::OwnRun => (
             "new-session",
             texts::sessions::start_new_run().into(),
             SessionCommand::StartFresh,

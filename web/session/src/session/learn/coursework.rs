@@ -157,8 +157,14 @@ impl Coursework {
     }
 
     /// Takes up the answers that the student had chosen before a reload.
-    pub(crate) fn resume_answers(&mut self, answers: Answers) {
+    pub(crate) fn resume_answers(&mut self, mut answers: Answers) {
         if let Some(lesson) = &mut self.lesson {
+            // Another release may have changed the lesson since.
+            answers.guesses.retain(|step, guess| {
+                let asked = lesson.played.steps.get(*step);
+                let question = asked.and_then(|played| played.question.as_ref());
+                question.is_some_and(|it| *guess < it.answers.len())
+            });
             lesson.guesses = Rc::new(answers.guesses);
             lesson.counted = answers.counted;
             if lesson.arrived {
@@ -184,6 +190,11 @@ impl Coursework {
     /// course.
     pub(crate) fn look_up(&mut self, pause: usize) {
         self.looked_up = Some(pause);
+    }
+
+    /// The pause that the student has only looked up.
+    pub(crate) fn looked_up(&self) -> Option<usize> {
+        self.looked_up
     }
 
     /// What the student has done since the last call.

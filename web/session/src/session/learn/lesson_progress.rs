@@ -24,6 +24,12 @@ pub(crate) struct Answers {
     pub(super) counted: BTreeSet<usize>,
 }
 
+impl Answers {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.guesses.is_empty() && self.counted.is_empty()
+    }
+}
+
 pub(crate) struct LessonProgress {
     pub(crate) source: LessonSource,
     /// The step whose question a quiz asks; `None` for the whole lesson.

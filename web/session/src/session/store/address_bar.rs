@@ -22,8 +22,10 @@ struct Inner {
     names_view: Cell<bool>,
     /// What the address shows, until the user changes it.
     written: RefCell<String>,
-    /// What the entry of the history notes about the run, which its fragment cannot tell from a copy.
+    /// What the entry of the history notes about the screen, beyond its fragment.
     state: RefCell<String>,
+    /// Whether the entry of the history lacks that note so far.
+    has_new_state: Cell<bool>,
     /// The earliest time of the next change, in ms of the browser's clock.
     next_change_ms: Cell<f64>,
     /// The timer that starts the next change of the address.
@@ -38,6 +40,7 @@ impl AddressBar {
             names_view: Cell::default(),
             written: RefCell::new(fragment),
             state: RefCell::default(),
+            has_new_state: Cell::default(),
             next_change_ms: Cell::default(),
             timer: RefCell::default(),
         }))
@@ -50,12 +53,14 @@ impl AddressBar {
 
     /// Shows another fragment, at once if possible: the user may reload the page.
     pub(super) fn set(&self, fragment: String) {
-        if !self.0.names_view.take() && *self.0.newest.borrow() == fragment {
+        let has_new_state = self.0.has_new_state.get();
+        if !self.0.names_view.take() && !has_new_state && *self.0.newest.borrow() == fragment {
             return;
         }
         *self.0.newest.borrow_mut() = fragment;
         let wait_ms = browser::ms_until(self.0.next_change_ms.get());
-        if wait_ms == 0 {
+        // Only a choice of the user changes the note, so that is too rare for the browser's limit.
+        if wait_ms == 0 || has_new_state {
             self.write_unless_changed();
         } else if self.0.timer.borrow().is_none() {
             let bar = self.clone();
@@ -84,14 +89,23 @@ impl AddressBar {
     pub(super) fn write(&self) {
         *self.0.timer.borrow_mut() = None;
         browser::set_fragment(&self.fragment(), &self.0.state.borrow());
+        self.0.has_new_state.set(false);
         // The browser may write some characters in another way.
         *self.0.written.borrow_mut() = browser::fragment();
         let next_change_ms = browser::now_ms() + MIN_INTERVAL_MS;
         self.0.next_change_ms.set(next_change_ms);
     }
 
+    pub(super) fn state(&self) -> String {
+        self.0.state.borrow().clone()
+    }
+
+    /// Changes the note in the entry of the history, as soon as the next fragment is set.
     pub(super) fn set_state(&self, state: String) {
-        self.0.state.replace(state);
+        if *self.0.state.borrow() != state {
+            self.0.state.replace(state);
+            self.0.has_new_state.set(true);
+        }
     }
 
     /// Takes the fragment that the user has opened as the newest one.

@@ -1,15 +1,17 @@
 //! The address of what is shown.
 
+use glassraft_assignments::Work;
 use glassraft_share::link;
 
 use crate::browser;
-use crate::model::{PageView, TaskOwner};
+use crate::model::{Author, PageView, Screen};
 use crate::session::state::Session;
 use crate::session::view::View;
+use crate::storage::{Bookmark, Lifetime};
 
 use super::Store;
-use super::fragments::{RunLink, cover_fragment, way_back};
-use super::shelf::HistoryNote;
+use super::fragments::{RunLink, cover_fragment};
+use super::history_note::HistoryNote;
 
 impl Store {
     /// Writes what is shown to the address: the run, or the lesson. While it is paused, the link
@@ -53,17 +55,18 @@ impl Store {
     }
 
     pub(super) fn note_run_in_history(&self, session: &Session, view: &View) {
-        let note = HistoryNote {
-            run: view.run_key,
-            is_own_attempt: session
-                .coursework
-                .task()
-                .is_some_and(|task| task.owner == TaskOwner::User),
-            way_back: (!self.has_own_run()).then(|| way_back(view)),
-        };
+        let note = HistoryNote::of(session, view, self.has_own_run());
         self.0
             .address_bar
             .set_state(serde_json::to_string(&note).expect("a note is plain data"));
+    }
+
+    /// Notes what is shown, so that it comes back after the browser has been closed.
+    pub(super) fn leave_bookmark(&self, session: &Session, view: &View) {
+        if view.page != PageView::Embedded {
+            let bar = &self.0.address_bar;
+            Bookmark::leave(bar.fragment(), bar.state(), lifetime(session, view));
+        }
     }
 
     /// The address that opens the run.
@@ -129,5 +132,45 @@ impl Store {
             });
         }
         linked.as_ref().and_then(|link| link.fragment.clone())
+    }
+}
+
+/// For how long the screen comes back after its tab has been closed.
+fn lifetime(session: &Session, view: &View) -> Lifetime {
+    let comes_back = match &view.screen {
+        Screen::OwnRun => {
+            session.is_kept() && (!session.player.is_unchanged() || view.lecture.plan().is_some())
+        }
+        Screen::Example(back) => {
+            let hand_in = back.fragment.as_deref().and_then(Work::from_fragment);
+            session.is_kept() && hand_in.is_none()
+        }
+        Screen::Lesson
+        | Screen::Task
+        | Screen::Slide
+        | Screen::Trial(_)
+        | Screen::TableExample
+        | Screen::ChangeLesson(_)
+        | Screen::ExploreLesson(_) => session.is_kept(),
+        Screen::SideBySide(_)
+        | Screen::Table
+        | Screen::TableVote
+        | Screen::Change(_)
+        | Screen::Timing(_)
+        | Screen::Explore(_)
+        | Screen::Practice(_)
+        | Screen::Experiment(_) => true,
+        // The link that a student has handed in holds their name and their answers, which the teacher's browser must not keep.
+        Screen::Assignment(open) => !matches!(open.author, Author::Linked(_)),
+        Screen::Learn => view.quiz.is_some(),
+        // These screens only offer others, and a trace is a file that the user would have to open again.
+        Screen::Exam | Screen::Teach | Screen::Changes | Screen::Trace => false,
+    };
+    if !comes_back {
+        Lifetime::Tab
+    } else if view.page == PageView::Presenting || view.lecture.plan().is_some() {
+        Lifetime::Presentation
+    } else {
+        Lifetime::UntilReplaced
     }
 }

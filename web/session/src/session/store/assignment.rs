@@ -25,6 +25,9 @@ impl Store {
         match command {
             AssignmentCommand::Resume(work) => self.resume_work(&work, view)?,
             AssignmentCommand::Save(work) => record(&Advance::Worked(work), view),
+            AssignmentCommand::Enter(variant, given) => {
+                record(&Advance::Entered(variant, given), view);
+            }
             AssignmentCommand::ChangeStudent => {
                 if let Screen::Assignment(open) = &mut view.screen {
                     open.author = Author::Unknown;

@@ -29,7 +29,6 @@ use crate::texts::Voice;
 
 use super::initial_state::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
 use super::navigation::Visit;
-use super::progress::note_answers;
 use super::{Store, update};
 
 impl Store {
@@ -201,7 +200,7 @@ impl Store {
             SessionCommand::PreviousPause => self.in_lesson(Coursework::previous_pause)?,
             SessionCommand::SwapRuns => self.swap_runs(view),
             SessionCommand::ReturnToLesson => self.in_lesson(Coursework::show_pause)?,
-            SessionCommand::Guess(answer) => guess(&mut session(), answer, view),
+            SessionCommand::Guess(answer) => guess(&mut session(), answer),
             SessionCommand::LeaveLesson => self.leave_lesson(view),
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
@@ -277,9 +276,8 @@ fn as_invited(command: SessionCommand, view: &View) -> SessionCommand {
     SessionCommand::NextPause
 }
 
-fn guess(session: &mut Session, answer: usize, view: &View) {
+fn guess(session: &mut Session, answer: usize) {
     session.coursework.guess(answer);
-    note_answers(session, view.run_key);
     focus_next();
 }
 

@@ -21,7 +21,8 @@ use crate::session::state::Session;
 use crate::storage::OwnRunNote;
 use crate::texts::Voice;
 
-use super::shelf::{HistoryNote, KeptRun};
+use super::history_note::HistoryNote;
+use super::shelf::KeptRun;
 
 /// A run that is about to be shown.
 pub(super) struct Opened {
@@ -38,7 +39,8 @@ impl Opened {
         playing: bool,
         notice: Option<Notice>,
     ) -> Self {
-        let run = KeptRun::opened(session.into(), HistoryNote::screen(note));
+        let mut run = KeptRun::opened(session.into(), HistoryNote::screen(note));
+        let failure = note.and_then(|known| known.resume_lesson(&mut run.session).err());
         let key = note.map_or(run.key, |known| known.run);
         Self {
             run: KeptRun {
@@ -46,7 +48,7 @@ impl Opened {
                 playing,
                 ..run
             },
-            notice,
+            notice: failure.map(Notice::CommandFailed).or(notice),
             speed: None,
         }
     }
@@ -105,7 +107,10 @@ pub(super) fn initial_session(saved: Option<SessionToOpen>, mut notice: Option<N
     let address = browser::fragment();
     let (fragment, _) = PageView::split(&address);
     let note = HistoryNote::read();
-    match saved.map(|session| Opened::saved(&session, note.as_ref())) {
+    // A quiz returns to its question. What the student has tried out there stays among the sessions.
+    let is_in_quiz = note.as_ref().is_some_and(HistoryNote::is_in_quiz);
+    let wanted = saved.filter(|_| !is_in_quiz);
+    match wanted.map(|session| Opened::saved(&session, note.as_ref())) {
         Some(Ok(opened)) => {
             return Opened {
                 notice: opened.notice.or(notice),
@@ -188,6 +193,15 @@ pub(super) fn open_fragment(
     fragment: &str,
     note: Option<&HistoryNote>,
 ) -> Result<Opened, AddressError> {
+    if let Some(known) = note
+        && let Some(run) = known.resume_quiz()?
+    {
+        return Ok(Opened {
+            run,
+            notice: None,
+            speed: None,
+        });
+    }
     let invalid = |reason| AddressError::Command(CommandError::Line(reason));
     let (run, shown) = link::split_moment(fragment);
     if let Some(lesson) = LessonSource::from_fragment(run) {

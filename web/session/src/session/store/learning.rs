@@ -146,7 +146,7 @@ impl Store {
     fn ask(&self, quiz: Quiz, view: &mut View) -> Result<(), CommandError> {
         if let Some(question) = quiz.question() {
             self.show_coursework(
-                Coursework::open_question(question, browser::random())?,
+                Coursework::open_question(question, quiz.question_seed())?,
                 Screen::Lesson,
                 view,
             );

@@ -11,6 +11,7 @@ mod files;
 mod fragments;
 mod frames;
 mod handlers;
+mod history_note;
 mod hooks;
 mod initial_state;
 mod lab_trace;
@@ -61,6 +62,7 @@ use super::throttled_view::{throttled_view, window_start};
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
 use fragments::RunLink;
+use history_note::HistoryNote;
 use initial_state::{Opened, initial_session, is_covered, recovered_own_run};
 use shelf::{KeptRun, Shelf};
 
@@ -121,6 +123,7 @@ impl Store {
         };
         let store = Self::with_session(initial, own, startup.storage);
         store.resume_plan();
+        store.leave_bookmark(&store.0.session.borrow(), &store.view());
         store
     }
 
@@ -133,14 +136,11 @@ impl Store {
             id,
             playing,
             view_choice,
+            quiz,
             ..
         } = initial.run;
+        let note = HistoryNote::read();
         session.coursework.judge_task(&mut session.player);
-        if let Some(answers) = progress::noted_answers(key)
-            && session.finish_opening().is_ok()
-        {
-            session.coursework.resume_answers(answers);
-        }
         let autosave = Autosave::new(storage);
         autosave.start_session(id);
         let speed = initial.speed.unwrap_or_default();
@@ -163,6 +163,7 @@ impl Store {
             reduced_motion: browser::prefers_reduced_motion(),
             progress: Rc::new(stored_progress().unwrap_or_default()),
             today: browser::today(),
+            quiz: quiz.or_else(|| note.as_ref()?.quiz_result()),
             ..first_view(&session)
         };
         view.view_choice.choose_from(&browser::whole_fragment());
@@ -188,7 +189,7 @@ impl Store {
             store.shelf().put(run);
         }
         let mut opened = (*store.view()).clone();
-        store.open_cover(&browser::whole_fragment(), &mut opened);
+        store.open_cover_of_address(note.as_ref(), &mut opened);
         opened.has_former = store.shelf().previous().is_some();
         store.note_run_in_history(&store.0.session.borrow(), &opened);
         store.0.view.replace(Rc::new(opened));
@@ -290,6 +291,7 @@ impl Store {
             view.follow_talk();
             self.remember_plan(view);
             self.update_address(&session, view);
+            self.leave_bookmark(&session, view);
             view.reduced_motion = browser::prefers_reduced_motion();
             self.0.throttled_at_ms.set(browser::now_ms());
         }

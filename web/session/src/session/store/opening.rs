@@ -22,9 +22,9 @@ use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::view::View;
 
 use super::Store;
+use super::history_note::HistoryNote;
 use super::initial_state::{Opened, empty_recording, open_fragment, served_file, setup_of};
 use super::navigation::reconnect;
-use super::shelf::HistoryNote;
 
 impl Store {
     /// Opens a lesson: on its system, or on several side by side.
@@ -122,7 +122,7 @@ impl Store {
         }
         let page_before = replace(&mut view.page, page);
         let note = HistoryNote::read();
-        if self.open_cover(&browser::whole_fragment(), view)
+        if self.open_cover_of_address(note.as_ref(), view)
             || self.return_to(note.as_ref().map(|known| known.run), view)
         {
             return;
@@ -144,6 +144,20 @@ impl Store {
                 view.notice = Some(Rc::new(error.ignored()));
             }
         }
+    }
+
+    /// Opens the screen or the search that the browser's address names, as the note says that the user left it. Returns whether the
+    /// address names one.
+    pub(super) fn open_cover_of_address(
+        &self,
+        note: Option<&HistoryNote>,
+        view: &mut View,
+    ) -> bool {
+        let is_cover = self.open_cover(&browser::whole_fragment(), view);
+        if is_cover && let Some(known) = note {
+            known.resume_exercise(view);
+        }
+        is_cover
     }
 
     /// Opens the screen or the search that covers the run, and returns whether the address names one.

@@ -9,21 +9,17 @@ use crate::model::{CommandError, PageView, Plan};
 use crate::session::command::SessionCommand;
 use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
+use crate::storage::{LECTURE_CLOCK_KEY, LECTURE_KEY};
 
 use super::Store;
-
-/// The keys in the tab's storage for the lecture with its place, and for its clock. While the lecturer improvises, the
-/// address holds the run, so only these let the lecture survive a reload.
-const PLACE_KEY: &str = "glassraft.lecture";
-const CLOCK_KEY: &str = "glassraft.lecture-clock";
 
 impl Store {
     /// Takes up the lecture that this tab had before a reload, and opens the one in the address.
     pub(super) fn resume_plan(&self) {
         let stored = || {
             let (source, place) =
-                LectureSource::from_fragment(&browser::stored_in_tab(PLACE_KEY)?)?.ok()?;
-            let started_ms = browser::stored_in_tab(CLOCK_KEY)?.parse().ok();
+                LectureSource::from_fragment(&browser::stored_in_tab(LECTURE_KEY)?)?.ok()?;
+            let started_ms = browser::stored_in_tab(LECTURE_CLOCK_KEY)?.parse().ok();
             Some(Plan {
                 started_ms,
                 ..Plan::new(&source, place).ok()?
@@ -43,8 +39,8 @@ impl Store {
         if plan != self.view().lecture.plan() {
             let place = plan.map(|it| it.place.add_to(&it.fragment));
             let clock = plan.and_then(|it| Some(it.started_ms?.to_string()));
-            browser::store_in_tab(PLACE_KEY, &place.unwrap_or_default());
-            browser::store_in_tab(CLOCK_KEY, &clock.unwrap_or_default());
+            browser::store_in_tab(LECTURE_KEY, &place.unwrap_or_default());
+            browser::store_in_tab(LECTURE_CLOCK_KEY, &clock.unwrap_or_default());
         }
     }
 

@@ -2,10 +2,8 @@
 
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-
 use crate::browser;
-use crate::model::{Draft, Quiz, Screen, ViewChoice, WayBack};
+use crate::model::{Draft, Quiz, Screen, ViewChoice};
 use crate::session::state::Session;
 
 /// Identifies a run in the browser's history, also after a reload.
@@ -116,28 +114,5 @@ impl Shelf {
         candidates
             .into_iter()
             .find_map(|key| Some(self.get(key)?.key))
-    }
-}
-
-/// What an entry of the browser's history notes about its run, because the link alone cannot tell it.
-#[derive(Serialize, Deserialize)]
-pub(super) struct HistoryNote {
-    pub(super) run: RunKey,
-    /// Whether the run is the user's attempt at a task. The link alone would open it as someone else's.
-    pub(super) is_own_attempt: bool,
-    /// Where the run leads back to; `None` if it is the user's own.
-    pub(super) way_back: Option<WayBack>,
-}
-
-impl HistoryNote {
-    /// The note of the present entry; `None` after a link or a typed address.
-    pub(super) fn read() -> Option<Self> {
-        serde_json::from_str(&browser::history_state()?).ok()
-    }
-
-    /// The screen that owns the run, unless that has a lesson or a task.
-    pub(super) fn screen(note: Option<&Self>) -> Screen {
-        let way_back = note.and_then(|known| known.way_back.clone());
-        way_back.map_or(Screen::OwnRun, |back| Screen::Example(Rc::new(back)))
     }
 }

@@ -59,13 +59,21 @@ impl Store {
 
     fn own_run_note(&self, view: &View) -> Option<OwnRunNote> {
         let session = self.0.session.borrow();
-        session.is_kept().then(|| OwnRunNote {
-            key: self.shelf().current,
+        if !session.is_kept() {
+            return None;
+        }
+        let key = self.shelf().current;
+        // A run that is still being restored lacks its actions, so the note from before the reload knows more.
+        let is_complete = session.player.origin.is_complete();
+        if !is_complete && let Some(earlier) = OwnRunNote::read().filter(|note| note.key == key) {
+            return Some(earlier);
+        }
+        let moment = self.moment_fragment(&session).filter(|_| is_complete);
+        Some(OwnRunNote {
+            key,
             id: self.0.autosave.own_id(),
-            link: view.address_of(
-                &self.moment_fragment(&session).unwrap_or_default(),
-                PageView::Full,
-            ),
+            is_copy: false,
+            link: view.address_of(&moment.unwrap_or_default(), PageView::Full),
             prepared: session.player.origin.prepared() as u64,
             playing: view.playing,
         })

@@ -4,34 +4,33 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Exercise;
-use crate::session::use_store;
+use crate::session::{AssignmentCommand, use_store, use_view};
 use crate::texts::{assignment, told};
 use crate::ui::cluster::views::question_svg;
 use crate::ui::exam::practice::parts;
-use crate::ui::shared::kept_state::{keep_unfinished, unfinished, use_kept};
 use crate::ui::shared::widgets::phrase_html;
 use crate::{browser, words};
 
 use super::part::PartProps;
 
-const UNFINISHED: &str = "unfinished answers";
-
 #[component]
 pub(super) fn QuestionPart(props: &PartProps) -> Html {
     let store = use_store();
     let variant = props.variant();
-    // Only complete answers are saved, so this state holds an incomplete one.
-    let kept = use_kept();
-    let draft = use_state(|| {
-        unfinished(&kept, UNFINISHED, variant)
-            .or_else(|| Some(Exercise::of(props.part().question(variant)?, false)))
+    let unfinished = use_view(move |view| view.progress.unfinished(variant).map(<[_]>::to_vec));
+    let untouched = use_memo(variant, |_| {
+        Some(Exercise::of(props.part().question(variant)?, false))
     });
-    let Some(mut exercise) = (*draft).clone() else {
+    let Some(mut exercise) = (*untouched).clone() else {
         return html! {};
     };
     let saved = exercise.question.read_answer(props.work.answer(variant));
     if let Ok(answer) = &saved {
         exercise.given = answer.values().iter().cloned().map(Some).collect();
+    } else if props.is_own
+        && let Some(given) = &unfinished
+    {
+        exercise.resume(given);
     }
     let enter = {
         let store = store.clone();
@@ -43,10 +42,7 @@ pub(super) fn QuestionPart(props: &PartProps) -> Html {
             props.save(&store, |work| {
                 work.set_answer(variant, entered.answer().as_ref(), browser::epoch_ms());
             });
-            if entered.answer().is_none() {
-                keep_unfinished(&kept, UNFINISHED, variant, entered.clone());
-                draft.set(Some(entered));
-            }
+            store.send(AssignmentCommand::Enter(variant, entered.given).into());
         })
     };
     let (state, text) = match saved {

@@ -101,6 +101,10 @@ impl Player {
             RestoringStep::Update(Box::new(
                 BranchUpdate::new(branches).map_err(CommandError::SavedSession)?,
             ))
+        } else if let Some(at) = time_beyond_head(saved) {
+            let replay = Replay::new(Rc::new(branches.recording()), ReplayTarget::Time(at))
+                .map_err(CommandError::Run)?;
+            RestoringStep::Replay(Box::new(replay), Role::ContinuationOf(branches))
         } else {
             RestoringStep::of_saved(branches)?
         };
@@ -132,14 +136,25 @@ impl Player {
         match role {
             Role::OnlyBranch => drop(self.replace_branches(Branches::new(run, FIRST_BRANCH)?)),
             Role::FurtherBranch => self.add_branch(run)?,
-            Role::ActiveOf(saved) => {
-                self.replace_branches(
-                    Branches::from_saved(&saved, run).map_err(CommandError::SavedSession)?,
-                );
-                self.origin.finish_restoring();
+            Role::ActiveOf(saved) => self.take_branches(&saved, run)?,
+            Role::ContinuationOf(mut saved) => {
+                for SavedBranch { branch, .. } in &mut saved.branches {
+                    if branch.id == saved.active {
+                        branch.head = RunPosition::of(&run);
+                    }
+                }
+                self.take_branches(&saved, run)?;
             }
         }
         self.show_opened(restoring.shown)
+    }
+
+    /// Takes saved branches, of which `run` has replayed the active one.
+    fn take_branches(&mut self, saved: &SavedBranches, run: Run) -> Result<(), CommandError> {
+        let branches = Branches::from_saved(saved, run).map_err(CommandError::SavedSession)?;
+        self.replace_branches(branches);
+        self.origin.finish_restoring();
+        Ok(())
     }
 
     /// Makes a run with the same start a branch of the active one, and shows it.
@@ -203,6 +218,13 @@ impl Player {
 fn has_heads(saved: &glassraft_share::Session) -> bool {
     let active = saved.branches.active_branch();
     saved.shown.is_some() && active.is_some_and(|kept| kept.branch.head.events > 0)
+}
+
+/// The time of the shown moment, if the active branch was saved before it got there. The moment then comes from a newer link.
+fn time_beyond_head(saved: &glassraft_share::Session) -> Option<Micros> {
+    let head = saved.branches.active_branch()?.branch.head;
+    let Position { events, at } = saved.shown?;
+    (at > head.at || at == head.at && events > head.events).then_some(at)
 }
 
 /// Whether the run has this number of events at a time. A run of an earlier version can take another course now. If

@@ -49,6 +49,8 @@ pub(super) enum Role {
     FurtherBranch,
     /// The active one of these branches.
     ActiveOf(SavedBranches),
+    /// The active one of these branches, which has gone on since they were saved.
+    ContinuationOf(SavedBranches),
 }
 
 impl RestoringStep {
@@ -74,7 +76,9 @@ impl RestoringStep {
             }
             Self::Replay(replay, role) => {
                 let progress = replay.advance(over_budget).map_err(|error| match role {
-                    Role::ActiveOf(_) => CommandError::SavedSession(error.into()),
+                    Role::ActiveOf(_) | Role::ContinuationOf(_) => {
+                        CommandError::SavedSession(error.into())
+                    }
                     Role::OnlyBranch | Role::FurtherBranch => CommandError::Run(error),
                 })?;
                 Ok(progress.done)

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use glassraft_webdriver::View;
 use serde::Deserialize;
 use serde_json::json;
@@ -10,6 +10,9 @@ use serde_json::json;
 use crate::keyboard::press;
 use crate::page::Page;
 use crate::pointer::{Point, Pointer};
+
+/// The maximum number of fields that one action fills in.
+const MAX_FILLED_FIELDS: usize = 8;
 
 /// Something on the page that `walk.pick` in `page.js` has found.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -34,6 +37,8 @@ pub(super) enum Action {
     Drag(Pointer, Target, Point),
     /// Clicks a field, types into it, and presses a key.
     Type(Pointer, Target, &'static str, &'static str),
+    /// Types one of these texts after the other into each field that is shown, and presses Enter in the last.
+    FillIn([&'static str; 3]),
     /// Chooses the option of a list whose place is this number, counted round and round.
     Choose(Target, u32),
     Press(&'static str),
@@ -44,6 +49,8 @@ pub(super) enum Action {
     Back,
     Forward,
     Reload,
+    /// Closes the browser, and opens the app's plain address.
+    Restart,
     /// Presses Escape until nothing is open.
     CloseAll,
 }
@@ -61,6 +68,7 @@ impl Action {
                 session.developer_tools("Input.insertText", &json!({ "text": text }))?;
                 press(page, key)
             }
+            Self::FillIn(texts) => fill_in(page, texts),
             Self::Choose(target, place) => {
                 let arguments = [json!(target.at.x), json!(target.at.y), json!(place)];
                 session
@@ -82,10 +90,11 @@ impl Action {
             }),
             Self::Back => travel(page, "Back"),
             Self::Forward => travel(page, "Forward"),
-            Self::Reload => {
+            Self::Reload => keeping_the_work(page, || {
                 session.reload()?;
                 page.wait_until_shown()
-            }
+            }),
+            Self::Restart => keeping_the_work(page, || page.restart_at_own_speed()),
             Self::Wait(_) | Self::CloseAll => Ok(()),
         }
     }
@@ -97,6 +106,31 @@ impl Action {
             _ => 1,
         }
     }
+}
+
+fn fill_in(page: &Page, texts: &[&str]) -> Result<()> {
+    let session = page.session();
+    for (place, text) in (0..MAX_FILLED_FIELDS).zip(texts.iter().cycle()) {
+        if session.run("return walk.selectField(arguments[0])", &[json!(place)])? == false {
+            break;
+        }
+        session.developer_tools("Input.insertText", &json!({ "text": text }))?;
+    }
+    press(page, "Enter")
+}
+
+/// Loads the page again, and checks that it shows the work that it showed before.
+fn keeping_the_work(page: &Page, load: impl FnOnce() -> Result<()>) -> Result<()> {
+    let work = page.session().eval("await walk.settledWork()")?;
+    load()?;
+    if work.is_null() {
+        return Ok(());
+    }
+    let waited = page.wait_for("the same work", &format!("walk.work() === {work}"));
+    let found = page.session().eval("walk.work()")?;
+    waited
+        .map(drop)
+        .with_context(|| format!("expected {work}\nfound    {found}"))
 }
 
 /// Goes back or forward in the history, unless that would leave the app.
@@ -127,6 +161,7 @@ impl fmt::Display for Action {
             Self::Type(_, target, text, key) => {
                 write!(out, "type {text:?} and {key} into {target}")
             }
+            Self::FillIn(texts) => write!(out, "fill in the fields with {texts:?}"),
             Self::Choose(target, place) => write!(out, "choose option {place} of {target}"),
             Self::Press(key) => write!(out, "press {key:?}"),
             Self::Scroll(at, distance) => write!(out, "scroll by {distance} at {at}"),
@@ -135,6 +170,7 @@ impl fmt::Display for Action {
             Self::Back => write!(out, "go back"),
             Self::Forward => write!(out, "go forward"),
             Self::Reload => write!(out, "reload"),
+            Self::Restart => write!(out, "restart the browser"),
             Self::CloseAll => write!(out, "press Escape until nothing is open"),
         }
     }

@@ -68,6 +68,28 @@ const TEXTS: [&str; 28] = [
     "why leader",
 ];
 
+/// Texts that go wrong wherever a program splits, quotes, expands, shortens or mirrors what it was given.
+const AWKWARD_TEXTS: [&str; 14] = [
+    "Moby Dick",
+    "  two  spaces  ",
+    "it's",
+    "\"half a quote",
+    "a=b",
+    "=",
+    "$HOME $(x) `y`",
+    "-x",
+    "--prefix",
+    "back\\slash; a|b & c#d %20",
+    "🇧🇷🇧🇷 👨\u{200d}👩\u{200d}👧",
+    "שלום עולם",
+    "مفتاح 12 (قيمة)",
+    concat!(
+        "a_single_word_that_no_line_can_break_and_that_is_wider_than_any_field_or_card_or_caption_on_a_laptop_or_on_a_phone_",
+        "and_that_goes_on_beyond_the_two_hundred_characters_of_a_name_and_beyond_the_255_characters_that_fit_in_one_byte_",
+        "until_it_finally_comes_to_an_end",
+    ),
+];
+
 /// The sizes to which a window changes: a phone on its side, a tablet, a small laptop and a projector.
 const SIZES: [(u32, u32); 5] = [
     (390, 664),
@@ -76,6 +98,14 @@ const SIZES: [(u32, u32); 5] = [
     (1024, 600),
     (1920, 1080),
 ];
+
+/// What the last action has opened.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Opened {
+    Nothing,
+    WithoutFields,
+    WithFields,
+}
 
 pub(super) struct Chooser {
     random: Pcg64,
@@ -102,9 +132,12 @@ impl Chooser {
         }
     }
 
-    /// `has_opened` says that the last action has opened something, which the walk then often closes at once.
-    pub(super) fn next(&mut self, page: &Page, has_opened: bool) -> Result<Action> {
-        if has_opened && self.random.gen_ratio(1, 4) {
+    /// What has just been opened is often filled in or closed at once.
+    pub(super) fn next(&mut self, page: &Page, opened: Opened) -> Result<Action> {
+        if opened == Opened::WithFields && self.random.gen_ratio(1, 3) {
+            return Ok(self.fill_in());
+        }
+        if opened != Opened::Nothing && self.random.gen_ratio(1, 4) {
             return Ok(Action::CloseAll);
         }
         Ok(match self.random.gen_range(0..100) {
@@ -117,10 +150,11 @@ impl Chooser {
             80..88 => Action::Wait(self.random.gen_range(2..40)),
             88..91 => Action::CloseAll,
             91..93 => Action::Scroll(self.point(), self.random.gen_range(-600..600)),
-            93..96 => self.resize(),
-            96..98 => Action::Back,
-            98 => Action::Forward,
-            _ => Action::Reload,
+            93..95 => self.resize(),
+            95..97 => Action::Back,
+            97 => Action::Forward,
+            98 => Action::Reload,
+            _ => Action::Restart,
         })
     }
 
@@ -134,8 +168,13 @@ impl Chooser {
         let pointer = self.pointer;
         Ok(match target.kind {
             TargetKind::List => Action::Choose(target, self.random.gen_range(0..100)),
+            TargetKind::Field if self.random.gen_ratio(1, 3) => self.fill_in(),
             TargetKind::Field => {
-                let text = self.one_of(&TEXTS);
+                let text = if self.random.gen_ratio(1, 3) {
+                    self.one_of(&AWKWARD_TEXTS)
+                } else {
+                    self.one_of(&TEXTS)
+                };
                 Action::Type(
                     pointer,
                     target,
@@ -149,6 +188,10 @@ impl Chooser {
                 _ => Action::Click(pointer, target),
             },
         })
+    }
+
+    fn fill_in(&mut self) -> Action {
+        Action::FillIn(std::array::from_fn(|_| self.one_of(&AWKWARD_TEXTS)))
     }
 
     /// Every second change returns to the size of the device.

@@ -4,6 +4,8 @@
 //! enabled, so a new control is covered from the start. After each action, the browser's console must be free of errors and the app
 //! must still respond. Now and then, and at its end, the walk checks that Escape closes whatever is open.
 //!
+//! It also reloads the page and restarts the browser, after which the lesson, quiz, question or task must be as it was left.
+//!
 //! A walk owns its page's clock, so its seed gives the same actions as long as the app stays the same.
 
 mod action;
@@ -22,7 +24,7 @@ use crate::keyboard::press;
 use crate::page::{Page, with_empty_window};
 
 use action::Action;
-use choice::Chooser;
+use choice::{Chooser, Opened};
 
 /// The variable that replaces the usual walks by long ones with these seeds, such as `100..120`.
 const SEEDS: &str = "GLASSRAFT_WALKS";
@@ -131,10 +133,10 @@ fn walk(
     page.set_pace(2 + seed % 3)?;
 
     let mut chooser = Chooser::new(seed, device, has_touch);
-    let mut has_opened = false;
+    let mut opened = Opened::Nothing;
     let mut open = Vec::new();
     for number in 1..=length {
-        let action = chooser.next(page, has_opened)?;
+        let action = chooser.next(page, opened)?;
         taken.push(action.clone());
         action.perform(page, number)?;
         let mut state = look(page, action.frames())?;
@@ -145,7 +147,12 @@ fn walk(
             close_all(page)?;
             state.open.clear();
         }
-        has_opened = state.open.iter().any(|name| !open.contains(name));
+        let has_opened = state.open.iter().any(|name| !open.contains(name));
+        opened = match (has_opened, state.has_fields) {
+            (false, _) => Opened::Nothing,
+            (true, false) => Opened::WithoutFields,
+            (true, true) => Opened::WithFields,
+        };
         open = state.open;
     }
     taken.push(Action::CloseAll);
@@ -161,6 +168,8 @@ struct PageState {
     has_drawn: bool,
     /// The dialogs, menus, forms and answers that are open.
     open: Vec<String>,
+    /// Whether any field can be typed into.
+    has_fields: bool,
 }
 
 /// Lets some frames pass, and fails if the browser's console has an error.

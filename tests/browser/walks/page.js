@@ -8,6 +8,9 @@
   // What opens over the page or in place of the caption, and so must close by Escape.
   const OPENED = 'select:open, dialog[open], .dropdown-panel, .menu, .view-prompt, .hand, .answer-buttons, .notice, '
     + '[data-testid=mark-card], [data-testid=futures], [data-testid=no-return][aria-expanded=true], [data-testid=blank]';
+  const CHOSEN = 'main :is(.question, .part) [aria-pressed=true]';
+  // After so many frames, the address has caught up with the screen.
+  const ADDRESS_FRAMES = 6;
   // How many targets are compared to find one that the walk has rarely visited.
   const CANDIDATES = 3;
   // How many points are tried to find a part of a picture that reacts to the pointer.
@@ -29,12 +32,18 @@
 
   // Controls that differ only in a number, such as the nodes, have the same name.
   const nameOf = element => {
-    const named = element.closest('[data-testid]');
-    const own = named === element ? '' : ` ${element.localName}.${element.classList[0] ?? element.textContent.slice(0, 24)}`;
-    return `${named?.dataset.testid ?? ''}${own}`.replace(/\d+/g, 'N');
+    const holder = element.closest('[data-testid]');
+    const own = holder === element ? '' : ` ${element.localName}.${element.classList[0] ?? element.textContent.slice(0, 24)}`;
+    return `${holder?.dataset.testid ?? ''}${own}`.replace(/\d+/g, 'N');
   };
 
   const isShown = element => element.checkVisibility({ visibilityProperty: true });
+
+  const frontmost = () => [...document.querySelectorAll('dialog:modal')].at(-1) ?? document;
+
+  const shownFields = () => [...frontmost().querySelectorAll(FIELDS)].filter(it => !it.disabled && !it.readOnly && isShown(it));
+
+  const named = name => document.querySelector(`[data-testid=${name}]`);
 
   const targetAt = (x, y, element) => {
     const kind = element.matches('select') ? 'list' : element.matches(FIELDS) ? 'field' : 'other';
@@ -52,8 +61,7 @@
   };
 
   const pickControl = (random, visits) => {
-    const place = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document;
-    const all = [...place.querySelectorAll(CONTROLS)].filter(it => !it.disabled && isShown(it));
+    const all = [...frontmost().querySelectorAll(CONTROLS)].filter(it => !it.disabled && isShown(it));
     const left = [...Map.groupBy(all, nameOf)];
     while (left.length > 0) {
       const places = Array.from({ length: CANDIDATES }, () => Math.floor(random() * left.length));
@@ -95,10 +103,35 @@
       for (const name of ['input', 'change']) list.dispatchEvent(new Event(name, { bubbles: true }));
     },
 
+    // Selects the text of a field, so that typing replaces it. Returns whether there are so many fields.
+    selectField(place) {
+      const field = shownFields()[place];
+      field?.focus();
+      field?.select();
+      return !!field;
+    },
+
+    // What a student is working on, with the chosen answers, or null on any other screen.
+    work() {
+      const chosen = [...document.querySelectorAll(CHOSEN)].map(it => it.dataset.testid);
+      const [quiz, lesson, exercise, task] = ['quiz', 'lesson', 'exercise', 'task'].map(named);
+      if (quiz) return `question ${quiz.dataset.number} of a quiz, from ${quiz.dataset.lesson}: ${chosen}`;
+      if (exercise) return `${exercise.dataset.question}: ${chosen}, ${named('feedback')?.dataset.right}`;
+      if (task) return `the task ${location.hash.split('&')[0]}`;
+      // The pauses of a lecture or of a generated question's lesson are not in a lesson's address.
+      if (lesson && /^#(scene|lesson)=/.test(location.hash)) return `${lesson.ariaLabel}, pause ${lesson.dataset.pause}: ${chosen}`;
+      return null;
+    },
+
+    async settledWork() {
+      await testClock.pass(ADDRESS_FRAMES);
+      return this.work();
+    },
+
     async look(frames) {
       await testClock.pass(frames);
       const opened = [...document.querySelectorAll(OPENED)].filter(isShown);
-      const state = { hasDrawn, open: opened.map(nameOf) };
+      const state = { hasDrawn, open: opened.map(nameOf), hasFields: shownFields().length > 0 };
       hasDrawn = false;
       return state;
     },

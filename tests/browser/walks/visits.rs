@@ -66,9 +66,16 @@ fn after_any_visits_the_own_run_is_as_it_was_left() -> Result<()> {
         for _ in 0..2 {
             for _ in 0..random.gen_range(1..4) {
                 visit(page, random, &KEYS)?;
-                if random.gen_ratio(1, 2) {
-                    println!("reload");
-                    page.reload()?;
+                match random.gen_range(0..4) {
+                    0 => {
+                        println!("reload");
+                        page.reload()?;
+                    }
+                    1 => {
+                        println!("restart");
+                        page.restart()?;
+                    }
+                    _ => {}
                 }
             }
             leave_presenter_mode(page)?;

@@ -1,9 +1,10 @@
 //! A forecast, as data: the goal that is watched, the repairs that are tried, and how that has ended.
 
 pub(crate) mod goal;
+pub(crate) mod loss;
 pub(crate) mod repair;
 
-use glassraft_base::Micros;
+use glassraft_base::{Micros, NodeId};
 use glassraft_world::Action;
 
 pub use goal::Ending;
@@ -20,6 +21,8 @@ pub struct Forecast {
     pub took_us: Micros,
     /// Whether the entry in question was lost in the copy without these repairs.
     pub is_lost_otherwise: bool,
+    /// The leader or primary of the copy, if it lacks earlier writes, which are therefore lost.
+    pub forgetful_leader: Option<NodeId>,
 }
 
 impl Forecast {

@@ -27,13 +27,20 @@ impl Forecast {
             ),
             None => wording!("If nothing changed, {ending}.", ending = ending),
         };
+        let loss = self.forgetful_leader.map(|node| {
+            wording!(
+                "However, earlier writes would be lost, because {node} would not have them.",
+                node = node
+            )
+        });
         let otherwise = self
             .is_lost_otherwise
             .then(|| wording!("Otherwise, the write would be lost."));
         let is_late = self.ending.is_success() && self.took_us >= LONG_US;
         let delay =
             is_late.then(|| wording!("That would take {time}.", time = time_left(self.took_us)));
-        [first].into_iter().chain(otherwise.or(delay)).collect()
+        let second = loss.or(otherwise).or(delay);
+        [first].into_iter().chain(second).collect()
     }
 
     /// What the button of its repairs says; `None` if it needs none.

@@ -164,6 +164,7 @@ fn check(state: &State, run: &Run, findings: &[Finding], answer: &Answer) -> Res
         ending,
         took_us: 0,
         is_lost_otherwise: false,
+        forgetful_leader: None,
     };
     carry_out(state.run(), answer, &waiting)
         .map_err(|failure| format!("without the repairs, {failure}"))

@@ -32,6 +32,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
         "ArrowUp" => (38, None),
         "ArrowDown" => (40, None),
         "F2" => (113, None),
+        "F5" => (116, None),
         "PageDown" => (34, None),
         "PageUp" => (33, None),
         letter => (0, Some(letter)),

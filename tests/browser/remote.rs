@@ -11,7 +11,7 @@ use serde_json::json;
 
 use crate::class::{Phone, start};
 use crate::handout::print;
-use crate::keyboard::{press, wait_for_focus};
+use crate::keyboard::{MAX_PRESSES, press, wait_for_focus};
 use crate::page::{Page, with_page, with_real_time_at};
 use crate::speaker::open_speaker;
 use crate::video::output;
@@ -210,6 +210,48 @@ fn one_key_returns_from_any_improvisation() -> Result<()> {
             Ok(())
         },
     )
+}
+
+/// Without n3, the elections of this lesson never end. `E` and `>` choose stepping, which must not keep the remote either.
+#[test]
+fn the_remote_alone_leads_back_to_the_lesson() -> Result<()> {
+    let lesson = "#scene=an-election&pause=2&view=present";
+    with_page("remote-way-back", lesson, |page| {
+        let planned = shown(page)?;
+        let is_back = format!("{SHOWN} === {}", json!(planned));
+        for keys in [&["3"][..], &["3", ">"], &["e"]] {
+            for key in keys {
+                press(page, key)?;
+            }
+            page.wait_for("the improvisation", &format!("!({is_back})"))?;
+            let mut presses = 0;
+            while page.session().eval(&is_back)? != true {
+                presses += 1;
+                ensure!(presses < MAX_PRESSES, "no way back after {keys:?}");
+                press(page, "PageDown")?;
+                page.two_frames()?;
+            }
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn the_start_button_reloads_neither_window_of_a_presentation() -> Result<()> {
+    let reloads = |page: &Page, key: &str| {
+        let listen =
+            "addEventListener('keydown', event => { window.lastKey = event; }, { once: true })";
+        page.session().run(listen, &[])?;
+        press(page, key)?;
+        page.session().eval("!window.lastKey?.defaultPrevented")
+    };
+    with_page("remote-start", &format!("#lecture={SHORTEST}"), |page| {
+        shown(page)?;
+        ensure!(reloads(page, "F5")? == false && reloads(page, "Shift+F5")? == false);
+        open_speaker(page)?;
+        ensure!(reloads(page, "F5")? == false && reloads(page, "Shift+F5")? == false);
+        Ok(())
+    })
 }
 
 fn drop_lecture(page: &Page, text: &str) -> Result<()> {

@@ -25,6 +25,7 @@ mod repeated_input;
 mod search;
 mod second_window;
 mod size;
+mod start_button;
 mod trace;
 mod undo_key;
 
@@ -64,6 +65,7 @@ pub use repeated_input::ignore_repeated_input;
 pub use search::{has_command_key, index_file, is_search_key};
 pub use second_window::{SecondWindow, has_one_screen};
 pub use size::{Size, shrink_further, shrink_to_fit, use_size};
+pub use start_button::is_start_button;
 pub use trace::{TraceError, TraceViewer, holds_trace};
 pub use undo_key::undo_key;
 

@@ -11,6 +11,7 @@ use yew::Callback;
 
 use super::dom::clicked_key;
 use super::repeated_input::ignore_repeated_input;
+use super::start_button::is_start_button;
 use super::undo_key::undo_key;
 
 /// A window, which closes when this is dropped or the page ends.
@@ -46,6 +47,8 @@ impl SecondWindow {
                 if let Some(name) = undo_key(key) {
                     event.prevent_default();
                     on_key.emit((name.to_owned(), key.repeat()));
+                } else if is_start_button(key) {
+                    event.prevent_default();
                 } else if is_for_page(key) {
                     event.prevent_default();
                     on_key.emit((key.key(), key.repeat()));

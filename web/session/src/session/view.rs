@@ -341,9 +341,17 @@ impl View {
         self.page == PageView::Presenting && !self.takes_single_steps
     }
 
-    /// Whether the arrow keys move through what the user has begun in a lesson, instead of returning to the lesson. On a projector they
-    /// do so until its outcome is shown.
-    pub fn steps_beside_lesson(&self) -> bool {
+    /// Whether *Next* moves on through what the user has begun in a lesson, instead of returning to the lesson. On a projector it does
+    /// so only until an outcome is shown, even a provisional one, because a remote has no other key and some elections never end.
+    pub fn steps_on_beside_lesson(&self) -> bool {
+        if self.page != PageView::Presenting {
+            return self.steps_through;
+        }
+        self.throttled.insight.awaits_outcome || self.throttled.running_question.is_some()
+    }
+
+    /// Whether *Back* moves through what the user has begun in a lesson, instead of returning to the lesson.
+    pub fn steps_back_beside_lesson(&self) -> bool {
         self.steps_through || self.page == PageView::Presenting && self.can_skip()
     }
 

@@ -86,6 +86,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
             .is_some_and(|target| target.closest(selector).ok().flatten().is_some())
     };
     let key = event.key();
+    if browser::is_start_button(event) && store.view().page == PageView::Presenting {
+        event.prevent_default();
+        return None;
+    }
     if browser::is_search_key(event) && store.view().page != PageView::Embedded {
         let view = store.view();
         let typed = if is_in(".console") {
@@ -317,11 +321,8 @@ fn letters_type(view: &View) -> bool {
 fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     let lesson = view.throttled.lesson.as_ref()?;
     Some(match key {
-        "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp"
-            if lesson.left && view.steps_beside_lesson() =>
-        {
-            return None;
-        }
+        "ArrowRight" | "PageDown" if lesson.left && view.steps_on_beside_lesson() => return None,
+        "ArrowLeft" | "PageUp" if lesson.left && view.steps_back_beside_lesson() => return None,
         "ArrowRight" | "PageDown" => SessionCommand::NextPause,
         "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
         "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,

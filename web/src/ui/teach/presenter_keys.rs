@@ -99,8 +99,8 @@ pub(crate) fn KeyLine() -> Html {
             .as_ref()
             .is_some_and(|lesson| lesson.left)
     });
-    let (steps_through, moves_by_phases) =
-        use_view(|view| (view.steps_beside_lesson(), view.moves_by_phases()));
+    let steps_on = use_view(View::steps_on_beside_lesson);
+    let moves_by_phases = use_view(View::moves_by_phases);
     let can_skip =
         use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);
@@ -122,14 +122,21 @@ pub(crate) fn KeyLine() -> Html {
         Some(Prompt::WhatIf | Prompt::Hand(_)) => close,
         None if hides_run => slide_keys(&store, &store.view()),
         None => {
-            let (go_on, label) = match (has_lesson, playing) {
+            let (go_on, label) = match (has_lesson && !has_left, playing) {
                 (true, _) => (SessionCommand::NextPause, next_label(turn)),
                 (false, true) => (SessionCommand::TogglePlay, texts::playback::pause()),
                 (false, false) => (SessionCommand::TogglePlay, quick_actions::resume()),
             };
+            let arrows_label = if has_left && !steps_on {
+                texts::panel::lesson()
+            } else if has_lesson && !has_left || moves_by_phases {
+                quick_actions::step_keys()
+            } else {
+                quick_actions::step()
+            };
             html! {
                 <>
-                    { arrows(has_lesson && !(has_left && steps_through) || moves_by_phases) }
+                    { arrows(arrows_label) }
                     if can_skip {
                         { key_button(">", ">", texts::outcomes::skip_key()) }
                     }
@@ -180,11 +187,11 @@ fn bare_key(key: &str, name: &str, label: String) -> Html {
 }
 
 /// The arrow keys. They stand first, so that no changing label moves them from under the pointer.
-fn arrows(turns_pages: bool) -> Html {
+fn arrows(label: &'static str) -> Html {
     html! {
         <span class="arrows">
             { bare_key("ArrowLeft", "←", texts::playback::step_back().to_owned()) }
-            { key_button("ArrowRight", "→", if turns_pages { quick_actions::step_keys() } else { quick_actions::step() }) }
+            { key_button("ArrowRight", "→", label) }
         </span>
     }
 }

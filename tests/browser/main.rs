@@ -72,6 +72,7 @@ mod share;
 mod speaker;
 mod squeezed;
 mod stepping;
+mod swiping;
 mod systems;
 mod tasks;
 mod teach;

@@ -226,6 +226,10 @@ impl Page {
     }
 
     pub(crate) fn close_drawer(&self) -> Result<()> {
+        // The button closes only a console that is in sight.
+        let show =
+            "document.querySelector('[data-testid=drawer]')?.scrollIntoView({ block: 'nearest' })";
+        self.session().run(show, &[])?;
         self.set_drawer(false)
     }
 

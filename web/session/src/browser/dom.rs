@@ -84,6 +84,21 @@ pub fn scroll_to_named_once_drawn(test_id: &'static str) {
     Timeout::new(0, scroll).forget();
 }
 
+/// Whether the middle of the element with this name is in the window, and not covered by anything else.
+#[expect(
+    clippy::cast_possible_truncation,
+    reason = "a point of the window needs few digits"
+)]
+pub fn is_in_sight(test_id: &str) -> bool {
+    named(test_id).is_some_and(|element| {
+        let area = element.get_bounding_client_rect();
+        let x = area.x() + area.width() / 2.0;
+        let y = area.y() + area.height() / 2.0;
+        let topmost = document().element_from_point(x as f32, y as f32);
+        topmost.is_some_and(|found| element.contains(Some(&found)))
+    })
+}
+
 /// Scrolls an element into view, and no further than necessary.
 pub fn bring_into_view(element: &Element) -> Option<JsValue> {
     let scroll = Function::from(Reflect::get(element, &"scrollIntoView".into()).ok()?);

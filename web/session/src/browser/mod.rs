@@ -34,7 +34,7 @@ pub use detached_rendering::{draw_at_once, xml};
 pub use documents::{OpenError, open_documents, open_with_bytes};
 pub use dom::{
     blur, bring_into_view, clicked_key, focus_in_place, focus_named, focus_named_in_place,
-    focus_named_once_drawn, is_selection_empty, move_focus, press, release_focus,
+    focus_named_once_drawn, is_in_sight, is_selection_empty, move_focus, press, release_focus,
     scroll_to_named_once_drawn, scroll_to_top, set_style, show_what_opens, value_of_named,
 };
 pub use encoder::{Encoder, can_write};

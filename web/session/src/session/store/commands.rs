@@ -250,7 +250,7 @@ impl Store {
             SessionCommand::Go(destination) => self.go(destination, view),
             SessionCommand::Close => self.close_screen(view),
             SessionCommand::ShowTab(tab) => set_drawer(Some(tab), view),
-            SessionCommand::ToggleDrawer => set_drawer(view.drawer.xor(Some(Tab::Console)), view),
+            SessionCommand::ToggleDrawer => toggle_drawer(view),
             SessionCommand::ToggleRoutineMessages => view.shows_all = !view.shows_all,
             SessionCommand::SetVoice(voice) => set_voice(voice, view),
             SessionCommand::SetTheme(theme) => set_theme(theme, view),
@@ -407,6 +407,15 @@ fn explain(
 fn quiz_waits(view: &View) -> bool {
     let state = view.question_state();
     state.is_some_and(|state| state != QuestionState::Playing)
+}
+
+/// Opens or closes the console. If it is open but the page has scrolled away from it, the user wants to see it.
+fn toggle_drawer(view: &mut View) {
+    if view.drawer == Some(Tab::Console) && !browser::is_desk() && !browser::is_in_sight("drawer") {
+        browser::scroll_to_named_once_drawn("drawer");
+    } else {
+        set_drawer(view.drawer.xor(Some(Tab::Console)), view);
+    }
 }
 
 fn set_drawer(drawer: Option<Tab>, view: &mut View) {

@@ -34,9 +34,9 @@ pub(super) fn ChapterEnd(props: &ChapterEndProps) -> Html {
                 <div class="lesson-text scroller" tabindex="0" data-testid="chapter-end">
                     <h2>{ lesson_texts::chapter_done() }</h2>
                     <ul>for point in learned { <li><p>{ terms_html(point) }</p></li> }</ul>
-                    <Button test_id="try-yourself" label={lesson_texts::try_yourself()}
-                        onclick={store.on_click(SessionCommand::Go(Destination::Cluster))} />
                 </div>
+                <Button test_id="try-yourself" label={lesson_texts::try_yourself()}
+                    onclick={store.on_click(SessionCommand::Go(Destination::Cluster))} />
             </div>
             <div class="lesson-buttons">
                 <Button test_id="lesson-back" label={lesson_texts::back()} onclick={props.on_back.clone()} />

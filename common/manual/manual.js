@@ -35,7 +35,7 @@ const offerSearch = (form) => {
   const input = form.querySelector("input");
   form.onsubmit = (event) => {
     event.preventDefault();
-    location.assign(`${form.action}#search=${encodeURIComponent(input.value.trim())}`);
+    location.assign(`${form.action}#manual-search=${encodeURIComponent(input.value.trim())}`);
   };
   addEventListener("keydown", (event) => {
     if (event.key !== "k" || !(event.ctrlKey || event.metaKey)) return;

@@ -66,3 +66,32 @@ fn an_old_address_leads_to_its_new_page_even_without_a_network() -> Result<()> {
         page.session().take_log().map(drop)
     })
 }
+
+#[test]
+fn the_search_of_the_manual_hides_the_app_and_leads_back_to_the_manual() -> Result<()> {
+    let search = |page: &Page| {
+        let submit = "const input = document.querySelector('[data-testid=manual-search]');
+            input.value = 'saving your progress';
+            input.form.requestSubmit();";
+        page.wait_for(
+            "the search box",
+            "!!document.querySelector('form')?.onsubmit",
+        )?;
+        page.session().run(submit, &[])?;
+        page.wait_for_text("search-status", "result")?;
+        page.wait_for_attribute("search-dialog", "class", "search alone")
+    };
+    with_program(&[], |url| {
+        with_page_at(url, "manual-search", |page| {
+            open_manual(page, "limits.html")?;
+            search(page)?;
+            page.click("search-close")?;
+            page.wait_for("the same page", "location.pathname.endsWith('limits.html')")?;
+            search(page)?;
+            page.click("search-selected")?;
+            page.wait_for("the result", "location.hash === '#saving-your-progress'")?;
+            ensure!(page.session().windows()?.len() == 1);
+            Ok(())
+        })
+    })
+}

@@ -11,6 +11,8 @@ pub const MAX_SEARCH_CHARS: usize = 600;
 pub enum SearchRequest {
     /// `#search=WORDS` opens the search.
     Words(String),
+    /// `#manual-search=WORDS` opens the search in the manual's own tab, where it hides the app and leads back to the manual.
+    FromManual(String),
     /// `#action=NAME` carries out one of the app's actions.
     Action(String),
     /// `#what-if=NAME` arranges a question of the class.
@@ -22,8 +24,15 @@ pub enum SearchRequest {
 impl SearchRequest {
     /// The search for the beginning of this text, on one line.
     pub fn words(text: &str) -> Self {
-        let line = Vec::from_iter(text.split_whitespace()).join(" ");
-        Self::Words(line.chars().take(MAX_SEARCH_CHARS).collect())
+        Self::Words(search_line(text))
+    }
+
+    /// The words with which the search opens; `None` if something else is asked for.
+    pub fn first_words(&self) -> Option<&str> {
+        match self {
+            Self::Words(words) | Self::FromManual(words) => Some(words),
+            Self::Action(_) | Self::WhatIf(_) | Self::Mark(_) => None,
+        }
     }
 
     /// Reads a fragment, with or without its `#`.
@@ -31,15 +40,25 @@ impl SearchRequest {
         let mut parameters = fragment.trim_start_matches('#').split('&');
         let first = parameters.find(|parameter| !parameter.starts_with("lang="))?;
         match first.split_once('=').unwrap_or((first, "")) {
-            ("search", words) => Some(Self::words(
-                &percent_decode_str(&words.replace('+', " ")).decode_utf8_lossy(),
-            )),
+            ("search", words) => Some(Self::Words(decoded(words))),
+            ("manual-search", words) => Some(Self::FromManual(decoded(words))),
             ("action", name) => Some(Self::Action(name.to_owned())),
             ("mark", id) => Some(Self::Mark(id.to_owned())),
             ("what-if", name) => Some(Self::WhatIf(name.to_owned())),
             _ => None,
         }
     }
+}
+
+/// The words in an address.
+fn decoded(words: &str) -> String {
+    search_line(&percent_decode_str(&words.replace('+', " ")).decode_utf8_lossy())
+}
+
+/// The beginning of a text, on one line.
+fn search_line(text: &str) -> String {
+    let line = Vec::from_iter(text.split_whitespace()).join(" ");
+    line.chars().take(MAX_SEARCH_CHARS).collect()
 }
 
 /// Why a result cannot be opened now.

@@ -296,6 +296,16 @@ pub fn open_tab(address: &str) {
     let _refused = window().open_with_url_and_target_and_features(address, "_blank", "noopener");
 }
 
+/// Leaves the app for an address that may be relative to it, so that *Back* skips the app.
+pub fn leave_for(address: &str) {
+    let _refused = window().location().replace(address);
+}
+
+/// Does what the browser's *Back* does.
+pub fn go_back() {
+    let _refused = window().history().and_then(|history| history.back());
+}
+
 /// Whether the user prefers less motion.
 pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")

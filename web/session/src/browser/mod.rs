@@ -39,10 +39,10 @@ pub use dom::{
 };
 pub use encoder::{Encoder, can_write};
 pub use environment::{
-    address_with, copy, epoch_ms, error_text, format_date, fragment, has_manual, is_file,
-    is_hidden, is_touch_screen, keep_storage, next_task, now_ms, open_tab, prefers_reduced_motion,
-    print, public_address, random, random_seed, reload, sleep, store, store_in_tab, stored,
-    stored_in_tab, take_usual_address, today, with_own_language,
+    address_with, copy, epoch_ms, error_text, format_date, fragment, go_back, has_manual, is_file,
+    is_hidden, is_touch_screen, keep_storage, leave_for, next_task, now_ms, open_tab,
+    prefers_reduced_motion, print, public_address, random, random_seed, reload, sleep, store,
+    store_in_tab, stored, stored_in_tab, take_usual_address, today, with_own_language,
 };
 pub use failure::show_failures;
 pub use file::{

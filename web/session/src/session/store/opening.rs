@@ -168,7 +168,7 @@ impl Store {
         // a sentence may have picked up the full stop.
         let typed = SearchRequest::from_fragment(address);
         view.search = typed
-            .filter(|request| matches!(request, SearchRequest::Words(_)))
+            .filter(|request| request.first_words().is_some())
             .or_else(|| SearchRequest::from_fragment(fragment));
         if view.search.is_some() {
             return true;

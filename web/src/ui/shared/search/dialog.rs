@@ -17,7 +17,7 @@ use crate::ui::shared::widgets::{Button, icon, manual_link};
 use crate::{browser, words};
 
 use super::index::{Loaded, use_index};
-use super::opening::Target;
+use super::opening::{Target, is_from_manual};
 use super::rows::{Row, status};
 
 /// The key code while an input method handles the key. Safari reports nothing else for the Enter that ends a composition.
@@ -39,10 +39,10 @@ pub(crate) fn Search(props: &SearchProps) -> Html {
     let store = use_store();
     let (request, is_presented) =
         use_view(|view| (view.search.clone(), view.page == PageView::Presenting));
-    let first_words = match &request {
-        Some(SearchRequest::Words(words)) => Some(words.clone()),
-        _ => None,
-    };
+    let first_words = request
+        .as_ref()
+        .and_then(|it| it.first_words().map(str::to_owned));
+    let hides_app = is_from_manual(&store.view());
     let is_open = first_words.is_some();
     let (loaded, on_retry) = use_index(is_open);
     let dialog = browser::use_modal(is_open);
@@ -57,12 +57,12 @@ pub(crate) fn Search(props: &SearchProps) -> Html {
             drop(closed.show_modal());
         }
     });
-    let close = store.on(|()| SessionCommand::Search(None));
+    let close = on_close(&store);
     let on_dialog = props.on_dialog.clone();
     let on_open = props.on_open.clone();
     use_effect_with(request, move |asked| match asked {
         None => {}
-        Some(SearchRequest::Words(_)) => on_open.emit(()),
+        Some(SearchRequest::Words(_) | SearchRequest::FromManual(_)) => on_open.emit(()),
         Some(other) => Target::Request(other.clone()).open(&store, &on_dialog),
     });
     // `cancel` comes at once, whereas `close` may come after the key that opens the search again.
@@ -79,14 +79,25 @@ pub(crate) fn Search(props: &SearchProps) -> Html {
         (event.target_dyn_into() == backdrop.get()).then_some(())
     });
     html! {
-        <dialog ref={dialog} class={classes!("search", is_presented.then_some("search-presented"))} aria-label={search::title()}
-            data-testid="search-dialog" data-open={is_open.to_string()} {oncancel}
+        <dialog ref={dialog} class={classes!("search", is_presented.then_some("search-presented"), hides_app.then_some("alone"))}
+            aria-label={search::title()} data-testid="search-dialog" data-open={is_open.to_string()} {oncancel}
             onclose={move |event| { onclose.emit(event); }} onmousedown={move |event| { onmousedown.emit(event); }}>
             if let Some(first_words) = first_words {
                 <Combobox {first_words} {loaded} {on_retry} on_dialog={props.on_dialog.clone()} />
             }
         </dialog>
     }
+}
+
+/// Closes the search, and returns to the manual if that has opened it.
+fn on_close(store: &Store) -> Callback<()> {
+    let store = store.clone();
+    Callback::from(move |()| {
+        if is_from_manual(&store.view()) {
+            browser::go_back();
+        }
+        store.send(SessionCommand::Search(None));
+    })
 }
 
 #[derive(PartialEq, Properties)]
@@ -231,7 +242,7 @@ fn Combobox(props: &ComboboxProps) -> Html {
                     autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
                     oninput={handlers.on(|own, _| own.find(None))} onkeydown={handlers.on(|own, event| own.press(&event))} />
                 <Button test_id="search-close" label={texts::common::close()}
-                    onclick={handlers.store.on_click(SessionCommand::Search(None))} />
+                    onclick={on_close(&handlers.store).reform(|_| ())} />
             </div>
             <div class="search-status">
                 <p role="status" data-testid="search-status">{ told }</p>

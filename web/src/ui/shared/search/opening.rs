@@ -54,6 +54,11 @@ impl Target {
     /// Closes the search and opens this, or shows a notice with the reason why it cannot.
     pub(super) fn open(&self, store: &Store, on_dialog: &Callback<PageDialog>) {
         let before = store.view();
+        if let Self::Manual(address) = self
+            && is_from_manual(&before)
+        {
+            return browser::leave_for(address);
+        }
         store.send(SessionCommand::Search(None));
         if before.lecture.prompt().is_some() {
             store.send(LectureCommand::Ask(None).into());
@@ -102,6 +107,11 @@ impl Target {
             Self::Manual(_) => Err(Unavailable::NoManual),
         }
     }
+}
+
+/// Whether the search has taken the place of a page of the manual, in the same tab.
+pub(super) fn is_from_manual(view: &View) -> bool {
+    matches!(view.search, Some(SearchRequest::FromManual(_)))
 }
 
 /// Shows the user's own run. Unlike the header's *Cluster*, this goes on presenting.

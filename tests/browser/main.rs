@@ -39,6 +39,7 @@ mod lecture;
 mod legend;
 mod legibility;
 mod lessons;
+mod limits;
 mod live;
 mod loading;
 mod logs;

@@ -84,7 +84,9 @@ fn an_answer_gives_a_swipe_nothing_to_scroll_sideways() -> Result<()> {
         page.session().click(".why-button")?;
         page.session().click("dialog .why-list button")?;
         page.attribute("close-answer", "class")?;
-        let width = page.session().eval("document.documentElement.scrollWidth")?;
+        let width = page
+            .session()
+            .eval("document.documentElement.scrollWidth")?;
         ensure!(width == PHONE.width, "the page is {width} px wide");
         Ok(())
     })

@@ -12,8 +12,8 @@ const STEPS_PER_CHECK: u32 = 16;
 
 impl Console {
     /// Advances the run to `at`. Stops early once `over_budget` returns true, or once no
-    /// `run`, `step` or `until` is left that was running at first. Returns whether `at` was
-    /// reached.
+    /// `run`, `step` or `until` is left that was running at first. Returns whether `at` or the end
+    /// of the run was reached.
     pub fn advance_to(
         &mut self,
         run: &mut Run,
@@ -31,7 +31,7 @@ impl Console {
                 return self.advance_idle(run, at, over_budget);
             }
             let stop = self.next_deadline().map_or(at, |next| next.min(at));
-            if run.step_until(stop).is_none() && stop == at {
+            if run.step_until(stop).is_none() && (stop == at || run.has_ended()) {
                 self.poll(run);
                 return true;
             }
@@ -145,7 +145,11 @@ impl Console {
                 return None;
             }
             let stop = self.next_deadline().map_or(at, |next| next.min(at));
+            let had_ended = run.has_ended();
             run.step_until(stop.min(next_check_at));
+            if had_ended {
+                return None;
+            }
             steps_left -= 1;
             if steps_left == 0 {
                 if over_budget() {

@@ -60,8 +60,8 @@ pub use frame::{
 };
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{
-    KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memos,
+    Allowance, KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memos,
     ProgramUpdate, RaftStep, RaftStepTracker, RaftTrigger, Receipt, RecordedAction, Recording, Run,
-    SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind, StepMatcher,
+    RunLimit, SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind, StepMatcher,
 };
 pub use text::{EventField, TraceHash, event_fields};

@@ -154,7 +154,7 @@ pub(super) fn check_size(recording: &Recording, size: Size) -> Result<(), LimitE
 type Bound = (&'static str, &'static str);
 
 /// Checks the actions of a recording one by one, in their order.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct LimitChecker {
     max_steps: u64,
     max_payload_bytes: usize,
@@ -196,6 +196,11 @@ impl LimitChecker {
             max_payload_bytes: MAX_RUN_LOG_PAYLOAD_BYTES,
             ..Self::new(setup)
         }
+    }
+
+    /// The last step at which a further action is allowed.
+    pub(super) fn last_step(&self) -> u64 {
+        self.max_steps.saturating_sub(self.jumped)
     }
 
     /// Checks the next action.

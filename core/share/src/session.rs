@@ -38,6 +38,9 @@ pub const MAX_TYPED: usize = 200;
 /// The maximum length of a typed line.
 pub const MAX_TYPED_BYTES: usize = 4096;
 
+/// The maximum size of the typed lines that [`lines_to_save`] chooses, as a file has them.
+pub(super) const MAX_TYPED_JSON_BYTES: usize = 640 * 1024;
+
 /// The name of the branch of a file without branches.
 const ONLY_BRANCH: &str = "main";
 
@@ -83,6 +86,24 @@ impl Session {
         let actions = branches.flat_map(|saved| &saved.actions);
         may_differ(self.branches.setup.behaviour, actions)
     }
+}
+
+/// The newest lines of a console's history that fit into a session, oldest first.
+#[must_use]
+pub fn lines_to_save<'a>(history: impl DoubleEndedIterator<Item = &'a String>) -> Vec<String> {
+    let mut bytes = 0;
+    let mut lines: Vec<String> = history
+        .rev()
+        .filter(|line| line.len() <= MAX_TYPED_BYTES)
+        .take(MAX_TYPED)
+        .take_while(|line| {
+            bytes += to_json(line).len() + ",".len();
+            bytes <= MAX_TYPED_JSON_BYTES
+        })
+        .cloned()
+        .collect();
+    lines.reverse();
+    lines
 }
 
 /// A session is invalid.

@@ -77,6 +77,8 @@ pub enum ActionError {
     WrongStreamKind(RequestId),
     /// The limit of recorded actions is reached.
     TooManyActions(usize),
+    /// The run has to stay small enough to be saved.
+    TooLargeToSave,
 }
 
 /// Fails with `error` unless `ok` holds.
@@ -154,6 +156,7 @@ impl fmt::Display for ActionError {
             Self::TooManyActions(limit) => {
                 write!(f, "the run has reached the limit of {limit} actions")
             }
+            Self::TooLargeToSave => f.write_str("the run would become too large to be saved"),
         }
     }
 }

@@ -76,6 +76,18 @@ diverged = Der Lauf in diesem Tab weicht von dem des Clusters ab: { $error }. Bi
 # not-possible = That is not possible: { $error }.
 not-possible = Das geht nicht: { $error }.
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = Dieser Lauf endet hier, weil sich ein längerer nicht speichern ließe. Du kannst darin zurückgehen oder einen neuen beginnen.
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = Das geht nicht, weil der Lauf zu groß zum Speichern würde.
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = Dafür ist ein neuer Zweig nötig, aber der Lauf hat keinen Platz mehr. Das Löschen des alten Zweigs „{ $branch }“ würde Platz schaffen.
+
+# make-room = Delete it and continue
+make-room = Löschen und fortfahren
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = Du kannst diesen Lauf ansehen, aber nicht ändern.
 

@@ -38,6 +38,10 @@ diverged = The run in this tab has diverged from the cluster's: { $error }. Plea
 
 # Why a command fails
 not-possible = That is not possible: { $error }.
+run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-large = That is not possible, because the run would become too large to be saved.
+no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+make-room = Delete it and continue
 may-only-watch = You can watch this run, but you cannot change it.
 programs-cannot-go-back = Running programs cannot be rewound, so you can change a live cluster only at its latest moment.
 damaged-session = The saved session could not be restored ({ $error }). It is still in your list of sessions.

@@ -76,6 +76,18 @@ diverged = La ejecución de esta pestaña se ha desviado de la del clúster: { $
 # not-possible = That is not possible: { $error }.
 not-possible = No es posible: { $error }.
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = Esta ejecución se detiene aquí, porque una más larga no se podría guardar. Aún puedes retroceder en ella o empezar otra.
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = No es posible, porque la ejecución sería demasiado grande para guardarla.
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = Hace falta una rama nueva, pero no cabe en la ejecución. Borrar la rama antigua «{ $branch }» dejaría sitio.
+
+# make-room = Delete it and continue
+make-room = Borrarla y continuar
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = Puedes observar esta ejecución, pero no cambiarla.
 

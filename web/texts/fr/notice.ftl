@@ -76,6 +76,18 @@ diverged = L’exécution de cet onglet a divergé de celle du cluster : { $err
 # not-possible = That is not possible: { $error }.
 not-possible = Ce n’est pas possible : { $error }.
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = Cette exécution s’arrête ici, car une exécution plus longue ne pourrait pas être enregistrée. Vous pouvez y revenir en arrière ou en commencer une autre.
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = Ce n’est pas possible, car l’exécution deviendrait trop volumineuse pour être enregistrée.
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = Il faut une nouvelle branche, mais l’exécution n’a plus de place. Supprimer l’ancienne branche « { $branch } » en libérerait.
+
+# make-room = Delete it and continue
+make-room = La supprimer et continuer
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = Vous pouvez observer cette exécution, mais pas la modifier.
 

@@ -76,6 +76,18 @@ diverged = このタブの実行がクラスターの実行と食い違ってい
 # not-possible = That is not possible: { $error }.
 not-possible = この操作はできません：{ $error }。
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = これより長い実行は保存できないため、この実行はここで止まります。過去に戻ることも、新しい実行を始めることもできます。
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = 実行が大きくなりすぎて保存できなくなるため、この操作はできません。
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = 新しいブランチが必要ですが、この実行には空きがありません。古いブランチ「{ $branch }」を削除すると空きができます。
+
+# make-room = Delete it and continue
+make-room = 削除して続ける
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = この実行は閲覧できますが、変更はできません。
 

@@ -76,6 +76,18 @@ diverged = A execução nesta aba divergiu da do cluster: { $error }. Recarregue
 # not-possible = That is not possible: { $error }.
 not-possible = Isso não é possível: { $error }.
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = Esta execução para aqui, porque uma mais longa não poderia ser salva. Você ainda pode voltar nela ou começar outra.
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = Isso não é possível, porque a execução ficaria grande demais para ser salva.
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = É preciso um novo ramo, mas ele não cabe na execução. Excluir o ramo antigo “{ $branch }” abriria espaço.
+
+# make-room = Delete it and continue
+make-room = Excluir e continuar
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = Você pode assistir a esta execução, mas não alterá-la.
 

@@ -76,6 +76,18 @@ diverged = 本页面中的运行与集群的运行出现了偏差：{ $error }�
 # not-possible = That is not possible: { $error }.
 not-possible = 无法执行：{ $error }。
 
+# run-too-long = This run stops here, because a longer one could not be saved. You can still go back in it, or start a new one.
+run-too-long = 更长的运行将无法保存，因此本次运行到此为止。你仍可以回到之前的时刻，或开始新的运行。
+
+# run-too-large = That is not possible, because the run would become too large to be saved.
+run-too-large = 无法执行此操作，因为运行会大到无法保存。
+
+# no-room-for-branch = This needs a new branch, but the run has no room for one. Deleting the old branch “{ $branch }” would make room.
+no-room-for-branch = 此操作需要一个新分支，但本次运行已没有空间。删除旧分支“{ $branch }”可以腾出空间。
+
+# make-room = Delete it and continue
+make-room = 删除并继续
+
 # may-only-watch = You can watch this run, but you cannot change it.
 may-only-watch = 这次运行只能查看，不能更改。
 

@@ -105,7 +105,10 @@ fn act(run: &mut Run, name: &str, actions: Vec<Action>, message: &str) -> Comman
             output.print(StdStream::Stderr, &complaint);
         }
         last_complaint = complaint;
-        if matches!(error, ActionError::TooManyActions(_)) {
+        if matches!(
+            error,
+            ActionError::TooManyActions(_) | ActionError::TooLargeToSave
+        ) {
             break;
         }
     }

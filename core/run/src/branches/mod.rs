@@ -152,6 +152,11 @@ impl DeletedBranch {
     pub fn branch(&self) -> &Branch {
         &self.stored.branch
     }
+
+    /// All actions of the branch.
+    pub fn actions(&self) -> impl Iterator<Item = &RecordedAction> {
+        self.stored.actions.iter().map(AsRef::as_ref)
+    }
 }
 
 /// The change that is made at the end of a replay.

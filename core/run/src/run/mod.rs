@@ -1,5 +1,6 @@
 //! A world together with everything that happened in it.
 
+mod allowance;
 mod changes;
 mod inbox;
 mod key_history;
@@ -11,6 +12,7 @@ mod search;
 mod seek;
 mod steps;
 
+pub use allowance::{Allowance, RunLimit};
 pub use inbox::ProgramUpdate;
 pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
 pub use memo::Memos;
@@ -63,6 +65,9 @@ pub struct Run {
     key_frames: KeyFrames,
     inbox: Inbox,
     memos: Memos,
+    allowance: Option<Box<dyn Allowance>>,
+    /// The limit that has held the run back, until it is taken.
+    met_limit: Option<RunLimit>,
 }
 
 /// Starting a run, acting on it and advancing it.
@@ -91,6 +96,8 @@ impl Run {
             frame,
             inbox: Inbox::default(),
             memos: Memos::new(),
+            allowance: None,
+            met_limit: None,
             receipts: Vec::new(),
             action_count: 0,
             recording: Recording {
@@ -117,6 +124,7 @@ impl Run {
             at: self.world.now(),
             action: action.clone(),
         };
+        self.admit(&recorded)?;
         let first_event = self.trace.len();
         let id = match action {
             Action::Memo { key, value } => memo::set(&mut self.memos, key, value).map(|()| None)?,
@@ -138,7 +146,7 @@ impl Run {
     /// Checks whether an action is possible now, without any effect.
     ///
     /// # Errors
-    /// The error that [`Run::act`] would return, apart from the limit of actions.
+    /// The error that [`Run::act`] would return, apart from the limits of the run.
     pub fn check(&self, action: &Action) -> Result<(), ActionError> {
         match action {
             Action::Memo { key, .. } => memo::check(&self.memos, key),
@@ -156,7 +164,7 @@ impl Run {
     pub fn step_until(&mut self, at: Micros) -> Option<EventId> {
         let event = self.step_to_event(at);
         if event.is_none() && self.world.next_at().is_none_or(|next| next > at) {
-            self.world.advance_time_to(at);
+            self.pass_time(at);
         }
         event
     }
@@ -181,7 +189,7 @@ impl Run {
         self.advance_to(at, || false);
     }
 
-    /// Advances to the time `at`. Returns whether it was reached before `over_budget` returned
+    /// Advances to the time `at`. Returns whether it was reached, or the run has ended, before `over_budget` returned
     /// `true`.
     pub fn advance_to(&mut self, at: Micros, mut over_budget: impl FnMut() -> bool) -> bool {
         let mut steps_until_check = STEPS_PER_CHECK;
@@ -196,15 +204,33 @@ impl Run {
             }
         }
         self.process_new_events();
-        self.world.advance_time_to(at);
+        self.pass_time(at);
         true
+    }
+
+    /// Lets time pass up to `at`, but not beyond the world's next step.
+    fn pass_time(&mut self, at: Micros) {
+        if let Some(allowed) = self.allowed_time(at) {
+            self.world.advance_time_to(allowed);
+        }
     }
 
     /// Takes the next step of the world if it is due no later than `until`, and returns whether it did.
     /// The caller has to call [`Self::process_new_events`] soon.
     #[inline]
     pub(super) fn step_world(&mut self, until: Micros) -> bool {
-        self.world.step_until(until, self.trace.tail_mut())
+        let Some(allowed) = self.allowed_time(until) else {
+            return false;
+        };
+        if self.world.step_until(allowed, self.trace.tail_mut()) {
+            return true;
+        }
+        if allowed < until {
+            // The allowance ends before the next step.
+            self.world.advance_time_to(allowed);
+            self.met_limit = Some(RunLimit::Length);
+        }
+        false
     }
 
     /// Applies the new events to everything that is computed from them: the timeline, the frame and the inbox.
@@ -218,6 +244,59 @@ impl Run {
         if self.trace.start_page_if_full() {
             self.key_frames.offer(&self.frame, self.trace.dropped());
         }
+    }
+}
+
+/// Keeping a run within an allowance.
+impl Run {
+    /// Limits the run from now on, or lifts its limits. What it has recorded so far stays, and its copies have no limits.
+    pub fn set_allowance(&mut self, allowance: Option<Box<dyn Allowance>>) {
+        self.allowance = allowance;
+    }
+
+    /// Whether the run has used up the time or the steps of its allowance. A loop that waits for a later time has to end then.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.allowance
+            .as_ref()
+            .is_some_and(|own| self.now() >= own.last_at() || self.steps() >= own.last_step())
+    }
+
+    /// The limit that has held the run back since the last call.
+    pub fn take_met_limit(&mut self) -> Option<RunLimit> {
+        self.met_limit.take()
+    }
+
+    /// The time up to which the run may advance on its way to `wanted`; `None` if it has ended.
+    #[inline]
+    fn allowed_time(&mut self, wanted: Micros) -> Option<Micros> {
+        let Some(allowance) = &self.allowance else {
+            return Some(wanted);
+        };
+        if self.has_ended() {
+            self.met_limit = Some(RunLimit::Length);
+            return None;
+        }
+        Some(wanted.min(allowance.last_at()))
+    }
+
+    /// Fails unless an action is possible and fits into the allowance.
+    fn admit(&mut self, recorded: &RecordedAction) -> Result<(), ActionError> {
+        if self.allowance.is_none() {
+            return Ok(());
+        }
+        if self.allowed_time(recorded.at).is_none() {
+            return Err(ActionError::TooLargeToSave);
+        }
+        self.check(&recorded.action)?;
+        let admitted = self
+            .allowance
+            .as_mut()
+            .map_or(Ok(()), |own| own.admit(recorded));
+        if admitted == Err(ActionError::TooLargeToSave) {
+            self.met_limit = Some(RunLimit::Size);
+        }
+        admitted
     }
 }
 
@@ -381,6 +460,8 @@ impl Run {
             key_frames,
             inbox: Inbox::default(),
             memos: Memos::new(),
+            allowance: None,
+            met_limit: None,
             receipts: Vec::new(),
             action_count: self.action_count,
             recording: Recording {

@@ -4,7 +4,7 @@ use glassraft_base::Wording;
 use glassraft_lessons::lesson::LessonError;
 use glassraft_lessons::questions::{Obstacle, Preparation};
 use glassraft_practice::PracticeError;
-use glassraft_run::{BranchError, BranchId, FollowError, ReplayError};
+use glassraft_run::{BranchError, BranchId, FollowError, ReplayError, RunLimit};
 use glassraft_share::{LinkError, ReadError, StartError};
 use glassraft_world::promises::Promise;
 use glassraft_world::{ActionError, EventId, SetupError};
@@ -124,6 +124,13 @@ pub enum CommandError {
     Arrangement(Obstacle),
     /// An operation on branches is not possible.
     Branch(BranchError),
+    /// The run cannot grow, because it could no longer be saved.
+    Limit(RunLimit),
+    /// The command needs a new branch, for which another one has to go.
+    NoRoomForBranch {
+        /// The oldest branch that can be deleted, with its name.
+        spare: (BranchId, String),
+    },
     /// A replay does not reach its target.
     Run(ReplayError),
     /// A write cannot be sent.

@@ -1,6 +1,6 @@
 //! What the store has to know about a command before it executes it.
 
-use crate::model::{Notice, Prompt};
+use crate::model::{CommandError, Notice, Prompt};
 
 use super::command::{LearnCommand, SessionCommand, TraceCommand};
 use super::teach::lecture::LectureCommand;
@@ -160,7 +160,11 @@ impl Properties {
     pub(super) fn outdates(self, notice: &Notice) -> bool {
         match notice {
             Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run,
-            Notice::RunStarted | Notice::AnswerFirst | Notice::HowToStopPresenting => true,
+            Notice::RunStarted
+            | Notice::AnswerFirst
+            | Notice::HowToStopPresenting
+            // Its offer holds only for the moment at which the command was refused.
+            | Notice::CommandFailed(CommandError::NoRoomForBranch { .. }) => true,
             Notice::Unavailable(_) => self.needs_run || self.is_search,
             Notice::BranchStarted { .. }
             | Notice::PromiseBroken { .. }

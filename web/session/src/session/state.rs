@@ -9,7 +9,7 @@ use glassraft_lessons::lesson::LessonSource;
 use glassraft_reasons::Moment;
 use glassraft_run::{Recording, Run};
 use glassraft_share::backup::Backup;
-use glassraft_share::session::{MAX_TYPED, MAX_TYPED_BYTES};
+use glassraft_share::session::lines_to_save;
 use glassraft_world::{Action, Setup};
 
 use crate::browser;
@@ -96,12 +96,6 @@ impl Session {
 
     /// The whole session as plain data.
     pub(super) fn to_saved(&self, name: String) -> glassraft_share::Session {
-        let typed = self
-            .player
-            .console
-            .history()
-            .iter()
-            .filter(|line| line.len() <= MAX_TYPED_BYTES);
         glassraft_share::Session {
             name,
             created_by: env!("CARGO_PKG_VERSION").to_owned(),
@@ -109,7 +103,7 @@ impl Session {
 
             branches: self.player.branches.save(),
             shown: Some(self.player.playback.shown()),
-            typed: typed.take(MAX_TYPED).cloned().collect(),
+            typed: lines_to_save(self.player.console.history().iter()),
         }
     }
 

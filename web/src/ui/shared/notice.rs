@@ -3,10 +3,11 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
+use glassraft_run::BranchId;
 use icondata_lu::LuX;
 use yew::prelude::*;
 
-use crate::model::{Notice, PageView, Screen};
+use crate::model::{CommandError, Notice, PageView, Screen};
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::ui::shared::dates;
 use crate::ui::shared::widgets::{Button, Weight, phrase_html};
@@ -59,6 +60,8 @@ fn notice_html(store: &Store, notice: &Notice) -> Html {
             <p data-testid="notice">{ phrase_html(&dates::notice(notice)) }</p>
             if let Some((test_id, label, command)) = offer(notice, &store.view()) {
                 <Button {test_id} {label} onclick={store.on_click(command)} />
+            } else if let Notice::CommandFailed(CommandError::NoRoomForBranch { spare: (id, _) }) = *notice {
+                <Button test_id="make-room" label={texts::notice::make_room()} onclick={make_room(store, id)} />
             }
             <Button test_id="dismiss-notice" class="dismiss" label={texts::common::dismiss()} icon={LuX} is_icon_only=true
                 weight={Weight::Quiet} onclick={store.on_click(SessionCommand::DismissNotice)} />
@@ -66,14 +69,23 @@ fn notice_html(store: &Store, notice: &Notice) -> Html {
     }
 }
 
+fn make_room(store: &Store, spare: BranchId) -> Callback<MouseEvent> {
+    let store = store.clone();
+    Callback::from(move |_| store.make_room(spare))
+}
+
 /// The name for tests, the label and the command of the button that a notice offers.
 fn offer(notice: &Notice, view: &View) -> Option<(&'static str, String, SessionCommand)> {
     Some(match notice {
-        Notice::Restored(_) if view.screen == Screen::OwnRun => (
-            "new-session",
-            texts::sessions::start_new_run().into(),
-            SessionCommand::StartFresh,
-        ),
+        Notice::Restored(_) | Notice::CommandFailed(CommandError::Limit(_))
+            if view.screen == Screen::OwnRun =>
+        {
+            (
+                "new-session",
+                texts::sessions::start_new_run().into(),
+                SessionCommand::StartFresh,
+            )
+        }
         Notice::BranchStarted {
             parent: (id, name), ..
         } => (

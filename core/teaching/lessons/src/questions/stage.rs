@@ -71,7 +71,7 @@ impl<'a> Stage<'a> {
         }
         let limit = self.run.now() + MAX_WAIT_US;
         let mut first_index = None;
-        while self.run.now() < limit {
+        while self.run.now() < limit && !self.run.has_ended() {
             let connected = self.connected();
             if let Some(leader) = connected.frame.followed_leader() {
                 let index = *first_index.get_or_insert(leader.last_index());
@@ -91,7 +91,7 @@ impl<'a> Stage<'a> {
 
     fn come_to_rest(&mut self) -> Result<(), Obstacle> {
         let limit = self.run.now() + LONGEST_EPISODE_US;
-        while self.run.now() < limit {
+        while self.run.now() < limit && !self.run.has_ended() {
             self.wait_until(self.run.now() + CHECK_US);
             if is_at_rest(self.run.setup().system, self.run.frame()) {
                 return Ok(());

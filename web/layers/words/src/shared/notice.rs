@@ -1,5 +1,7 @@
 //! The words of the notices at the top of the app.
 
+use glassraft_run::RunLimit;
+
 use crate::cluster::{ask, promises, what_happens_if};
 use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice, SavedAt};
 use crate::shared::search;
@@ -77,6 +79,11 @@ fn failure(error: &CommandError) -> Phrase {
         CommandError::Write(cause) => return ask::error(*cause),
         CommandError::Arrangement(found) => return what_happens_if::obstacle(found),
         CommandError::NoPrograms => return texts::notice::programs_cannot_go_back().into(),
+        CommandError::Limit(RunLimit::Length) => return texts::notice::run_too_long().into(),
+        CommandError::Limit(RunLimit::Size) => return texts::notice::run_too_large().into(),
+        CommandError::NoRoomForBranch { spare: (_, name) } => {
+            return texts::notice::no_room_for_branch(name);
+        }
         CommandError::Lesson(error) => {
             return phrase!(
                 texts::notice::BadLesson,

@@ -11,6 +11,8 @@ pub(crate) mod futures_state;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod futures_tests;
 pub(crate) mod key_history;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod limits_tests;
 pub(crate) mod live;
 pub(crate) mod player;
 pub(crate) mod programs;

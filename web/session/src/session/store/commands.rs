@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_lessons::lesson::{LessonSource, ViewKind};
 use glassraft_lessons::questions::Arrangement;
-use glassraft_run::StepKind;
+use glassraft_run::{BranchId, StepKind};
 
 use crate::browser;
 use crate::model::{
@@ -42,7 +42,7 @@ impl Store {
         view.notice.take_if(|shown| properties.outdates(shown));
         let result = self
             .prepare(properties, &mut view)
-            .and_then(|()| self.execute(command, &mut view));
+            .and_then(|()| self.execute(command.clone(), &mut view));
         let has_moved = (Visit::of(&view), view.page) != before;
         if has_moved {
             view.notice
@@ -57,10 +57,24 @@ impl Store {
             self.0.address_bar.keep_in_history();
         }
         if let Err(error) = result {
+            if matches!(error, CommandError::NoRoomForBranch { .. }) {
+                // The command is meant for the shown moment.
+                view.playing = false;
+                self.0.awaiting_room.replace(Some(command));
+            }
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
         self.conclude(view, true);
         self.schedule_frame();
+    }
+
+    /// Deletes a branch, and repeats the command that has found no room for its own.
+    pub fn make_room(&self, spare: BranchId) {
+        self.send(SessionCommand::DismissNotice);
+        self.send(SessionCommand::DeleteBranch(spare));
+        if let Some(command) = self.0.awaiting_room.take() {
+            self.send(command);
+        }
     }
 
     fn start_lesson(&self, source: &LessonSource, view: &mut View) -> Result<(), CommandError> {

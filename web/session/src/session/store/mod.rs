@@ -99,6 +99,8 @@ struct Inner {
     linked: RefCell<Option<RunLink>>,
     /// Whether the run has too many actions for a link, so that the fragment is older.
     exceeds_link: Cell<bool>,
+    /// The command that has found no room for its branch, until the user makes room.
+    awaiting_room: RefCell<Option<SessionCommand>>,
     autosave: Autosave,
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
@@ -213,6 +215,7 @@ impl Store {
             address_bar,
             linked: RefCell::default(),
             exceeds_link: Cell::default(),
+            awaiting_room: RefCell::default(),
             autosave,
             page_listeners: RefCell::default(),
             class: RefCell::default(),
@@ -264,6 +267,7 @@ impl Store {
     fn settle(&self, view: &mut View) -> bool {
         let session = &mut *self.0.session.borrow_mut();
         session.start_newcomer();
+        session.player.stop_at_limit();
         session.futures.drop_if_stale(&session.player);
         session.coursework.judge_task(&mut session.player);
         let has_advanced = progress::record_advances(session, view);

@@ -23,9 +23,13 @@ pub(super) fn Links() -> Html {
     });
     let address = use_callback(store.clone(), |(), store| store.address());
     let chars = store.address().chars().count();
-    let note = if store.exceeds_link() {
-        texts::share::link_too_long()
-    } else if browser::is_file() {
+    if store.exceeds_link() {
+        // The address is that of an earlier moment, so it must not be offered as this run.
+        return html! {
+            <section class="lab-section"><p class="note" data-testid="link-note">{ texts::share::link_too_long() }</p></section>
+        };
+    }
+    let note = if browser::is_file() {
         texts::share::link_in_file_note()
     } else if store.view().screen.shows_run() {
         texts::share::link_note()

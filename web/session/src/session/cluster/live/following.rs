@@ -32,6 +32,7 @@ impl Remote {
             branch: player.branch(),
             may_act,
         });
+        player.measure_room();
         let mut remote = Self::new(reader);
         remote.receive(rest, &mut player)?;
         Ok((remote, player))

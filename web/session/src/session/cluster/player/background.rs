@@ -68,6 +68,7 @@ impl Player {
     }
 
     fn finish_activation(&mut self, deferred: Deferred) -> Result<(), CommandError> {
+        self.measure_room();
         self.console.abort_all();
         self.playback.drop_copy();
         // Time may pass after the last event of a task's preparation.

@@ -4,7 +4,7 @@ use std::iter::once;
 
 use glassraft_base::shorten;
 use glassraft_console::parse_actions;
-use glassraft_run::{BranchId, MAX_BRANCHES, MAX_NAME_CHARS, ReplayTarget};
+use glassraft_run::{BranchId, MAX_BRANCHES, MAX_NAME_CHARS, ReplayTarget, RunLimit};
 use glassraft_world::Action;
 
 use crate::model::{CommandError, Notice};
@@ -33,6 +33,7 @@ impl Player {
             self.branches.delete(oldest)?;
         }
         let target = replay_target(events.max(first.unwrap_or(0)));
+        self.check_room_to_fork(target)?;
         self.branches.fork(target, None)?;
         self.start_work(Work::ActivateBranch(deferred))
     }
@@ -43,6 +44,7 @@ impl Player {
         target: ReplayTarget,
         name: &str,
     ) -> Result<(), CommandError> {
+        self.check_room_to_fork(target)?;
         self.branches.fork(target, None)?;
         self.start_work(Work::ActivateBranch(Deferred::Nothing))?;
         self.finish_opening()?;
@@ -107,6 +109,14 @@ impl Player {
 
     /// Deletes a branch. The last deleted one can be restored.
     pub(crate) fn delete_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
+        self.check_unused(branch)?;
+        self.findings.delete_branch(&mut self.branches, branch)?;
+        self.measure_room();
+        Ok(())
+    }
+
+    /// Fails if a lesson or a live cluster needs a branch.
+    pub(super) fn check_unused(&self, branch: BranchId) -> Result<(), CommandError> {
         if self.guidance.script_on(branch).is_some() {
             let reason = "a lesson is playing on this branch, so leave the lesson first";
             return Err(CommandError::Line(reason.to_owned()));
@@ -118,12 +128,20 @@ impl Player {
             let reason = "this branch is following the live cluster";
             return Err(CommandError::Line(reason.to_owned()));
         }
-        Ok(self.findings.delete_branch(&mut self.branches, branch)?)
+        Ok(())
     }
 
     /// Restores the branch that was deleted last.
     pub(crate) fn undelete_branch(&mut self) -> Result<(), CommandError> {
-        Ok(self.findings.undelete_branch(&mut self.branches)?)
+        if let Some(deleted) = self.findings.deleted() {
+            // Making room would replace the very branch that is to be restored, so that is not offered.
+            if !self.fits_in_file(deleted.actions()) {
+                return Err(CommandError::Limit(RunLimit::Size));
+            }
+        }
+        self.findings.undelete_branch(&mut self.branches)?;
+        self.measure_room();
+        Ok(())
     }
 
     /// Computes the trace hash of every branch.

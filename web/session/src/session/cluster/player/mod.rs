@@ -6,6 +6,7 @@
 //! - `moving.rs` plays, steps and jumps, mostly by passing the command on to playback;
 //! - `acting.rs` takes actions and typed lines;
 //! - `branches.rs` starts, switches and deletes branches;
+//! - `room.rs` keeps the run small enough to be saved;
 //! - `restoring.rs` replays a recording or a saved run;
 //! - `background.rs` continues whichever of these takes longer than an animation frame, which `work.rs` holds meanwhile.
 
@@ -17,6 +18,7 @@ mod guidance;
 mod moving;
 mod origin;
 mod restoring;
+mod room;
 mod state;
 mod work;
 

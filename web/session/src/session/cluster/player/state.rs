@@ -76,6 +76,7 @@ impl Player {
             work: None,
             rewrites: 0,
         };
+        player.measure_room();
         player.catch_up();
         Ok(player)
     }
@@ -94,6 +95,7 @@ impl Player {
         self.branches.cancel();
         let former = std::mem::replace(&mut self.branches, branches);
         self.rewrites += 1;
+        self.measure_room();
         self.playback.forget_run();
         self.findings = Findings::default();
         self.caches = Caches::default();

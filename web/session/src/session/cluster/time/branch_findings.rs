@@ -178,6 +178,11 @@ impl Findings {
         Ok(())
     }
 
+    /// The branch that was deleted last, while it can be restored.
+    pub(crate) fn deleted(&self) -> Option<&DeletedBranch> {
+        self.deleted.as_ref()
+    }
+
     /// Restores the branch that was deleted last. If that fails, the branch is still kept.
     pub(crate) fn undelete_branch(&mut self, branches: &mut Branches) -> Result<(), BranchError> {
         if let Some(deleted) = self.deleted.clone() {

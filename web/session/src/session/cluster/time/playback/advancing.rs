@@ -16,7 +16,7 @@ pub(super) fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> O
         let until = run.now() + run.setup().options.tick_us;
         let found =
             console.advance_until_found(run, until, |later| finder.next(later.trace(), u64::MAX));
-        if found.is_some() {
+        if found.is_some() || run.has_ended() {
             return found;
         }
     }

@@ -336,6 +336,9 @@ impl Playback {
             && !console.advances_time()
             && directions.noticed_at.is_none();
         self.copy = None;
+        if branches.run().has_ended() {
+            self.wait.request_pause();
+        }
         let result = self
             .wait
             .advance(console, branches.run_mut(), at, over_budget);

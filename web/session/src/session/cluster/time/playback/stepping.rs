@@ -164,6 +164,11 @@ impl Playback {
             Ok(Some(id)) if matches!(by, StepBy::Kind(StepKind::Change) | StepBy::Raft) => {
                 let run = source.branches.run_mut();
                 while Some(run.trace().len()) < needed && run.step().is_some() {}
+                if id.0 >= run.trace().len() {
+                    // The run has met its limit before the stop that its copy has found.
+                    self.catch_up(run);
+                    return StepEnd::Nothing;
+                }
                 self.glide_to(source, by, id)
             }
             Ok(None) => {

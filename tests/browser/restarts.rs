@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_assignments::{Assignment, Work};
 use serde_json::{Value, json};
 
-use crate::keyboard::press;
+use crate::keyboard::{press, retype};
 use crate::learn::{answer, arrive_in};
 use crate::page::{Page, with_empty_window, with_page};
 use crate::pause;
@@ -68,6 +68,25 @@ fn a_restart_in_a_task_keeps_the_attempt_and_the_own_run() -> Result<()> {
         page.reload()?;
         page.go_to("cluster")?;
         check_page_state(page, &own)
+    })
+}
+
+#[test]
+fn the_form_keeps_a_write_until_it_is_sent() -> Result<()> {
+    with_page("restart-draft", OWN_RUN, |page| {
+        let typed = "document.querySelector('[data-testid=own-value]').value === 'Moby Dick'";
+        page.leader_after(0)?;
+        page.click("node-5")?;
+        page.click("node-5")?;
+        press(page, ">")?;
+        page.click("own-value")?;
+        retype(page, "Moby Dick")?;
+        wait_until_saved(page)?;
+        after_each_return(page, || page.wait_for("the draft", typed).map(drop))?;
+        page.click("try-put")?;
+        page.reload()?;
+        page.wait_for("a new proposal", &format!("!({typed})"))
+            .map(drop)
     })
 }
 

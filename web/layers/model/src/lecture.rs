@@ -1,6 +1,7 @@
 //! What a lecturer is asked in place of the sentence above the view.
 
 use glassraft_base::NodeId;
+use serde::{Deserialize, Serialize};
 
 /// A question that the app asks the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,8 +14,9 @@ pub enum Prompt {
     Hand(NodeId),
 }
 
-/// What the user has put into the client's form. The form proposes the rest.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// What the user has put into the client's form. The form proposes the rest. The browser stores this with its field names, so they
+/// must not change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Draft {
     pub key: Option<String>,
     pub value: Option<String>,

@@ -10,6 +10,7 @@ use crate::session::view::View;
 use crate::storage::{Bookmark, Lifetime};
 
 use super::Store;
+use super::draft_note;
 use super::fragments::{RunLink, cover_fragment};
 use super::history_note::HistoryNote;
 
@@ -64,6 +65,9 @@ impl Store {
     /// Notes what is shown, so that it comes back after the browser has been closed.
     pub(super) fn leave_bookmark(&self, session: &Session, view: &View) {
         if view.page != PageView::Embedded {
+            if session.is_kept() {
+                draft_note::keep(view);
+            }
             let bar = &self.0.address_bar;
             Bookmark::leave(bar.fragment(), bar.state(), lifetime(session, view));
         }

@@ -5,6 +5,7 @@ mod addresses;
 mod assignment;
 mod class;
 mod commands;
+mod draft_note;
 mod exam;
 mod experiment;
 mod files;
@@ -168,6 +169,9 @@ impl Store {
             quiz: quiz.or_else(|| note.as_ref()?.quiz_result()),
             ..first_view(&session)
         };
+        if let Some(draft) = draft_note::kept_for(key) {
+            view.lecture.form_mut().draft = draft;
+        }
         view.view_choice.choose_from(&browser::whole_fragment());
         view.view_choice = view_choice.unwrap_or(view.view_choice);
         update_picture(&mut view, &mut session);

@@ -7,16 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::NodeId;
 
 use super::http::ServiceDefinition;
-use super::state::{Catalog, Check, CheckStatus, Command, NodeEntry, Registration, Service};
+use super::state::{
+    CONSUL_SERVICE, Catalog, Check, CheckStatus, Command, NodeEntry, Registration, Service,
+};
 
 /// The time between two comparisons with the catalog.
 const COMPARE_MS: u64 = 60_000;
 
 /// The time between two attempts to write a change (`syncRetryInterval`).
 const RETRY_MS: u64 = 15_000;
-
-/// The service of the servers themselves, which the leader registers.
-pub(super) const CONSUL_SERVICE: &str = "consul";
 
 /// A check that its service has to keep passing.
 #[derive(Clone, Debug)]

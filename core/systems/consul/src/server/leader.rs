@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::agent::CONSUL_SERVICE;
 use crate::effects::Effects;
 use crate::http::{Response, to_json, write_response};
 use crate::message::Liveness;
 use crate::state::{
-    Check, CheckStatus, Command, NodeEntry, Registration, SERF_HEALTH, Service, Session, Verb,
+    CONSUL_SERVICE, Check, CheckStatus, Command, NodeEntry, Registration, SERF_HEALTH, Service,
+    Session, Verb,
 };
 use crate::{address, duration, uuid};
 use glassraft_base::Behaviour;

@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 /// The check of every node by the gossip of the agents.
 pub const SERF_HEALTH: &str = "serfHealth";
 
+/// The service of the servers themselves, which the leader registers.
+pub(crate) const CONSUL_SERVICE: &str = "consul";
+
 /// The state of a check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]

@@ -1,11 +1,9 @@
 //! The entries of the Raft log.
 
-use crate::agent::CONSUL_SERVICE;
 use glassraft_world::raft_log::{self, Effect};
-
 use serde::{Deserialize, Serialize};
 
-use super::catalog::{Check, NodeEntry, SERF_HEALTH, Service};
+use super::catalog::{CONSUL_SERVICE, Check, NodeEntry, SERF_HEALTH, Service};
 use super::operation::KeyOperation;
 use super::session::Session;
 

@@ -11,6 +11,7 @@ mod operation;
 mod session;
 mod store;
 
+pub(crate) use catalog::CONSUL_SERVICE;
 pub use catalog::{Catalog, Check, CheckStatus, NodeEntry, SERF_HEALTH, Service};
 pub use keys::{KeyEntry, Keys};
 pub use session::{Behavior, Session};

@@ -32,6 +32,9 @@ fn a_write_in_steps_goes_to_the_chosen_follower_whatever_its_value() -> Result<(
             "sentence",
             &format!("n{follower} is not the leader, so it forwards"),
         )?;
+        page.wait_for_text("coming-phases", "Copies")?;
+        let coming = page.text("coming-phases")?.unwrap_or_default();
+        ensure!(!coming.contains("Request"), "{coming}");
         press(page, "ArrowRight")?;
         page.wait_for_text("sentence", "appends Moby Dick")
     })

@@ -70,7 +70,7 @@ fn a_refused_write_keeps_its_text_and_a_new_run_offers_the_way_back() -> Result<
         for key in ["Shift+Tab", "Backspace", "Enter"] {
             press(page, key)?;
         }
-        page.wait_for_text("ask-status", "key is not provided")?;
+        page.wait_for_text("ask-status", "Type a key")?;
         retype(page, "k")?;
         press(page, "Enter")?;
         page.wait_for_text("standing-requests", "k = <b>Alice's</b> via n")?;

@@ -59,6 +59,20 @@ fn a_swipe_on_the_text_of_a_task_scrolls_the_page_both_ways() -> Result<()> {
     })
 }
 
+#[test]
+fn a_form_that_opens_out_of_sight_is_brought_into_view() -> Result<()> {
+    with_phone("swipe-form", "#task=two-crashes", |page| {
+        page.attribute("task", "data-solved")?;
+        let scroll_and_open = "const button = document.querySelector('[data-testid=open-form]');
+            button.scrollIntoView({ block: 'start' });
+            button.click()";
+        page.session().run(scroll_and_open, &[])?;
+        let in_sight =
+            "document.querySelector('[data-testid=own-key]')?.getBoundingClientRect().top >= 0";
+        page.wait_for("the key's field", in_sight).map(drop)
+    })
+}
+
 /// `overscroll-behavior` swallows a swipe even where there is nothing to scroll, which is right only for what covers the page.
 #[test]
 fn nothing_within_the_page_keeps_a_swipe_to_itself() -> Result<()> {

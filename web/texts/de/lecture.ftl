@@ -4,6 +4,9 @@ no-node = Es läuft kein Knoten, der die Anfrage annehmen könnte.
 # character = To use { $character } here, type the command in the console.
 character = Um { $character } zu verwenden, gib den Befehl in der Konsole ein.
 
+# no-key = Type a key.
+no-key = Gib einen Schlüssel ein.
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = Ein ZooKeeper-Pfad muss mit `/` beginnen.
 

@@ -4,6 +4,7 @@
 no-node = No node is running, so none can take the request.
 # $character is a character in the key or the value that this form cannot handle.
 character = To use { $character } here, type the command in the console.
+no-key = Type a key.
 needs-slash = A ZooKeeper path must begin with `/`.
 has-slash = A Consul key must not begin with `/`.
 

@@ -4,6 +4,9 @@ no-node = No hay ningún nodo activo que pueda recibir la petición.
 # character = To use { $character } here, type the command in the console.
 character = Para usar { $character } aquí, escribe el comando en la consola.
 
+# no-key = Type a key.
+no-key = Escribe una clave.
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = Una ruta de ZooKeeper debe empezar por `/`.
 

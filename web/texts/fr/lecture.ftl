@@ -4,6 +4,9 @@ no-node = Aucun nœud n’est en marche pour recevoir la requête.
 # character = To use { $character } here, type the command in the console.
 character = Pour utiliser { $character } ici, tapez la commande dans la console.
 
+# no-key = Type a key.
+no-key = Saisissez une clé.
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = Un chemin ZooKeeper doit commencer par `/`.
 

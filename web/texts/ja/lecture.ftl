@@ -4,6 +4,9 @@ no-node = 稼働中のノードがないため、要求を受け付けられま�
 # character = To use { $character } here, type the command in the console.
 character = { $character }を使うには、コンソールでコマンドを入力してください。
 
+# no-key = Type a key.
+no-key = キーを入力してください。
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = ZooKeeperのパスは`/`で始める必要があります。
 

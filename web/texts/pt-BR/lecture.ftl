@@ -4,6 +4,9 @@ no-node = Nenhum nó está no ar para receber a requisição.
 # character = To use { $character } here, type the command in the console.
 character = Para usar { $character } aqui, digite o comando no console.
 
+# no-key = Type a key.
+no-key = Digite uma chave.
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = Um caminho do ZooKeeper deve começar com `/`.
 

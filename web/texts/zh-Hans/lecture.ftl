@@ -4,6 +4,9 @@ no-node = 没有节点在运行，无法接收请求。
 # character = To use { $character } here, type the command in the console.
 character = 要使用 { $character }，请在控制台中输入命令。
 
+# no-key = Type a key.
+no-key = 请输入键。
+
 # needs-slash = A ZooKeeper path must begin with `/`.
 needs-slash = ZooKeeper 的路径必须以 `/` 开头。
 

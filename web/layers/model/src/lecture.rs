@@ -43,6 +43,8 @@ pub struct ClientWrite {
 pub enum DraftError {
     /// No node runs.
     NoNode,
+    /// The key is empty.
+    NoKey,
     /// The system's client would read this character as something else.
     Character(char),
     /// The paths of ZooKeeper begin with a slash.

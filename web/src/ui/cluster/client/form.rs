@@ -230,6 +230,8 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
     });
     use_effect_with((form.clone(), is_requested), move |(element, is_wanted)| {
         if *is_wanted && let Some(opened) = element.cast::<Element>() {
+            // On a phone, the button that opens the form can be in sight while the form's place is not.
+            browser::bring_into_view(&opened);
             // On a touch screen, the keyboard would cover the picture even for a read.
             focus(
                 &opened,

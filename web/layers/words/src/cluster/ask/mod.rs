@@ -172,6 +172,7 @@ impl<'a> Asked<'a> {
     fn operands(self, key: &str, value: Option<&str>) -> Result<(String, String), DraftError> {
         let text = value.unwrap_or_default();
         let end_of_options = match (self.setup.system, key.chars().next(), text.chars().next()) {
+            (_, None, _) => return Err(DraftError::NoKey),
             (SystemKind::ZooKeeper, Some(first), _) if first != '/' => {
                 return Err(DraftError::NeedsSlash);
             }
@@ -251,6 +252,7 @@ pub fn error(error: DraftError) -> Phrase {
         DraftError::Character(character) => {
             lecture::character(Piece::Code(readable(character.to_string().as_bytes(), 1)))
         }
+        DraftError::NoKey => lecture::no_key().into(),
         DraftError::NeedsSlash => lecture::needs_slash(),
         DraftError::HasSlash => lecture::has_slash(),
     }

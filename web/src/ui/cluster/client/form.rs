@@ -91,26 +91,24 @@ fn delete_button(offer: &Offer) -> Html {
     }
 }
 
-/// Why the last write has failed, or why the next request would.
+/// Why the next request would fail, or else why the last write has. What stands in the way now usually explains both.
 fn problem(view: &View, filled: &Proposal) -> Option<Phrase> {
-    if let Some((_, error)) = view.failed_write() {
-        return Some(Phrase(vec![texts::Piece::Code(words::beginning(
-            error.as_bytes(),
-            MAX_CHARS,
-        ))]));
-    }
     // A form that the user has not touched has nothing to complain about.
     if *view.draft() == Draft::default() && !view.asks_for_request() {
         return None;
     }
-    match asked(view, recipient(view)) {
-        Some(node) => node.note(&filled.key).or_else(|| {
-            node.write(&filled.key, &filled.value)
-                .err()
-                .map(words::ask::error)
-        }),
-        None => Some(words::ask::error(DraftError::NoNode)),
+    let Some(node) = asked(view, recipient(view)) else {
+        return Some(words::ask::error(DraftError::NoNode));
+    };
+    if let Some(note) = node.note(&filled.key) {
+        return Some(note);
     }
+    if let Err(error) = node.write(&filled.key, &filled.value) {
+        return Some(words::ask::error(error));
+    }
+    let (_, error) = view.failed_write()?;
+    let shown = words::beginning(error.as_bytes(), MAX_CHARS);
+    Some(Phrase(vec![texts::Piece::Code(shown)]))
 }
 
 /// The number and the name of each node that can be asked, after 0 for the one that the form chooses.

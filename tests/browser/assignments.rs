@@ -194,7 +194,9 @@ fn progress_that_the_browser_cannot_store_is_offered_as_a_file() -> Result<()> {
         page.set_pace(FASTEST)?;
         click(page, "show-hint")?;
         ensure!(page.count("storage-warning")? == 0);
-        let fill = "let all = ''; for (let size = 1 << 23; size; size >>= 1)
+        // The bookmark would give up its room to the progress.
+        let fill = "localStorage.removeItem('glassraft.bookmark');
+            let all = ''; for (let size = 1 << 23; size; size >>= 1)
             try { localStorage.setItem('other', all + 'x'.repeat(size)); all += 'x'.repeat(size); } catch {}";
         page.session().run(fill, &[])?;
         click(page, "node-1")?;

@@ -32,6 +32,7 @@ fn a_write_in_steps_goes_to_the_chosen_follower_whatever_its_value() -> Result<(
             "sentence",
             &format!("n{follower} is not the leader, so it forwards"),
         )?;
+        page.set_pace(2)?;
         page.wait_for_text("coming-phases", "Copies")?;
         let coming = page.text("coming-phases")?.unwrap_or_default();
         ensure!(!coming.contains("Request"), "{coming}");
@@ -42,7 +43,7 @@ fn a_write_in_steps_goes_to_the_chosen_follower_whatever_its_value() -> Result<(
 
 #[test]
 fn the_error_of_a_write_covers_nothing_and_goes_with_its_branch() -> Result<()> {
-    with_page("failed-write", "#nodes=3&seed=7", |page| {
+    with_page("failed-write", "", |page| {
         let leader = page.leader_after(0)?.id;
         page.command(leader, &format!("partition n{leader} | rest"))?;
         page.close_drawer()?;

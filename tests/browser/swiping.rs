@@ -82,7 +82,7 @@ fn nothing_within_the_page_keeps_a_swipe_to_itself() -> Result<()> {
     with_phone("swipe-traps", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         page.command(1, "help")?;
-        for tab in ["lab", "tables", "events"] {
+        for tab in ["tab-lab", "tab-tables", "tab-events"] {
             page.show_tab(tab)?;
             let found = page.session().eval(traps)?;
             ensure!(found == json!([]), "{tab}: {found}");

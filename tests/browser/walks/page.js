@@ -33,7 +33,7 @@
   // Controls that differ only in a number, such as the nodes, have the same name.
   const nameOf = element => {
     const holder = element.closest('[data-testid]');
-    const own = holder === element ? '' : ` ${element.localName}.${element.classList[0] ?? element.textContent.slice(0, 24)}`;
+    const own = holder === element ? '' : ` ${element.localName}.${element.classList[0] ?? element.textContent.slice(0, 24).toWellFormed()}`;
     return `${holder?.dataset.testid ?? ''}${own}`.replace(/\d+/g, 'N');
   };
 

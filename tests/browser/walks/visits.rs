@@ -48,7 +48,7 @@ const SHOWN: &str = "(() => {
     return JSON.stringify({
         title: document.querySelector('.head .subtitle strong')?.textContent,
         event: named('event')?.dataset.event,
-        nodes: [...document.querySelectorAll('[data-testid^=node-][data-role]')].map(node => ({ ...node.dataset })),
+        nodes: [...document.querySelectorAll('[data-testid^=node-][data-role]')].map(node => Object.entries(node.dataset).sort()),
         lesson: named('lesson') && [named('lesson').dataset.pause, named('lesson').dataset.left],
         slide: document.querySelector('main[data-part]')?.dataset.part,
         page: named('event') ? null : document.querySelector('main')?.innerText.replace(named('switch-change')?.innerText ?? '', ''),

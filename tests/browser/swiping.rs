@@ -82,6 +82,8 @@ fn nothing_within_the_page_keeps_a_swipe_to_itself() -> Result<()> {
     with_phone("swipe-traps", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         page.command(1, "help")?;
+        // While the console has the focus, the picture stays above it and covers the tabs.
+        page.session().run("document.activeElement.blur()", &[])?;
         for tab in ["tab-lab", "tab-tables", "tab-events"] {
             page.show_tab(tab)?;
             let found = page.session().eval(traps)?;

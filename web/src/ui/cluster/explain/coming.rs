@@ -1,7 +1,7 @@
 //! The names of the phases that are still to come. The first of them leads to its phase.
 
 use glassraft_component::component;
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::story::{Stage, Story};
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
@@ -9,13 +9,20 @@ use crate::texts::{playback, story_lines};
 use crate::ui::shared::widgets::{Button, Weight};
 use crate::words::phases::title;
 
+/// The last stage in which anything has happened.
+fn latest_stage(story: &Story) -> Option<Stage> {
+    let outline = story.outline();
+    let latest = outline.iter().rfind(|item| !item.lines.is_empty())?;
+    Some(latest.stage)
+}
+
 #[component]
 pub(super) fn ComingPhases() -> Html {
     let store = use_store();
     let (coming, present, _) = use_view(|view| {
         (
             view.throttled.insight.coming_in_story().map(<[_]>::to_vec),
-            view.phase().map(|phase| phase.stage),
+            view.throttled.insight.story.as_ref().and_then(latest_stage),
             view.language,
         )
     });

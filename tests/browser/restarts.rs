@@ -345,3 +345,34 @@ fn on_a_spare_port_the_app_says_where_the_work_is() -> Result<()> {
         Ok(())
     })
 }
+
+#[test]
+fn the_console_keeps_a_line_until_it_is_sent() -> Result<()> {
+    const LINE: &str = "document.querySelector('[data-testid=console-input]').value";
+    with_page("restart-console", OWN_RUN, |page| {
+        create_fork(page)?;
+        page.open_console()?;
+        page.click("console-input")?;
+        retype(page, "etcdctl get a")?;
+        after_each_return(page, || {
+            page.open_console()?;
+            page.wait_for("the line", &format!("{LINE} === 'etcdctl get a'"))
+                .map(drop)
+        })?;
+        page.click("console-input")?;
+        press(page, "Enter")?;
+        page.reload()?;
+        page.open_console()?;
+        page.wait_for("an empty line", &format!("{LINE} === ''"))
+            .map(drop)
+    })
+}
+
+#[test]
+fn a_lecture_keeps_the_guess_in_its_lesson() -> Result<()> {
+    let question = "#lecture=raft-in-15-minutes&part=4&pause=2";
+    with_page("restart-guess", question, |page| {
+        page.click("answer-2")?;
+        after_each_return(page, || wait_for_chosen(page, "answer-2"))
+    })
+}

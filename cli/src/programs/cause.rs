@@ -1,12 +1,11 @@
 //! Finds the exception or panic in a program's standard error. Most languages print it first, followed by a stack trace
 //! of any length, so it is rarely the last line.
 
+use glassraft_maelstrom::HostNote;
+
 use std::time::{Duration, Instant};
 
 use glassraft_base::shorten;
-
-/// How the line begins that repeats the cause when a program has ended.
-pub(super) const CAUSE: &str = "last error: ";
 
 const MAX_CHARS: usize = 300;
 
@@ -56,7 +55,7 @@ impl CauseFinder {
 
     pub(super) fn read(&mut self, line: &str) {
         let text = line.trim();
-        if text.is_empty() || text.starts_with(CAUSE) {
+        if text.is_empty() || matches!(HostNote::read(text), Some(HostNote::LastError(_))) {
             return;
         }
         if let (Expected::Message, Some(heading)) = (&self.expected, self.cause()) {

@@ -10,12 +10,12 @@ use std::time::Duration;
 use glassraft_base::{Micros, shorten};
 use glassraft_lessons::lesson::LessonError;
 use glassraft_maelstrom::figures::{Figure, Rating};
-use glassraft_maelstrom::{ENDED, RECOVERY_US};
+use glassraft_maelstrom::{HostNote, RECOVERY_US};
 
 use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
-use super::cause::{CAUSE, CauseFinder};
+use super::cause::CauseFinder;
 use super::player::{End, ProgramPlayer, START_LIMIT_US};
 
 /// The computer counts as busy during a span of time if at least `1 / BUSY_PARTS` of the span was lost.
@@ -76,15 +76,18 @@ impl End {
             .iter()
             .filter_map(|line| Some(line.split_once(": ")?.1));
         let status = &self.status;
-        let Some(last) = said.rfind(|line| !line.is_empty() && !line.starts_with(ENDED)) else {
+        let Some(last) = said.rfind(|line| {
+            !line.is_empty() && !matches!(HostNote::read(line), Some(HostNote::Ended(_)))
+        }) else {
             return format!("{what} ({status})");
         };
         let mut finder = CauseFinder::default();
         said.chain([last]).for_each(|line| finder.read(line));
-        match last
-            .strip_prefix(CAUSE)
-            .or(finder.cause().filter(|cause| *cause == last))
-        {
+        let cause = match HostNote::read(last) {
+            Some(HostNote::LastError(buried)) => Some(buried),
+            _ => finder.cause().filter(|cause| *cause == last),
+        };
+        match cause {
             Some(cause) => format!("{what}: {cause} ({status})"),
             None => format!("{what} ({status}); its last line was: {last}"),
         }

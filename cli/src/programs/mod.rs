@@ -23,7 +23,7 @@ use std::sync::mpsc::SyncSender;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_lessons::lesson::FaultRecorder;
-use glassraft_maelstrom::{ENDED, ReportShortener};
+use glassraft_maelstrom::{HostNote, ReportShortener};
 use glassraft_run::check::{RunObserver, to_explain};
 use glassraft_run::soak::FaultPlan;
 use glassraft_run::{NodeState, Run};
@@ -143,7 +143,7 @@ impl Programs {
                 vec![output(shorter.unwrap_or(text), is_error)]
             }
             Said::Ended(status) => vec![
-                output(format!("{ENDED}: {status}"), true),
+                output(HostNote::Ended(&status).to_string(), true),
                 Action::Crash { node },
             ],
         }

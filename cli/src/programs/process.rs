@@ -12,14 +12,13 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use glassraft_base::{NodeId, shorten};
-use glassraft_maelstrom::{MESSAGES_LEFT_OUT, Report};
+use glassraft_maelstrom::{HostNote, Report};
 
-use super::cause::{CAUSE, CauseFinder};
+use super::cause::CauseFinder;
 use super::channel::{Heard, Listener, ProgramCommand, Said};
 
 /// The longest line that a program may print, in bytes. A longer one is replaced by a note, and its beginning.
 const MAX_LINE_BYTES: u64 = 1 << 20;
-pub(super) const TOO_LONG: &str = "a line is longer than the limit of 1 MiB: ";
 const QUOTED_BYTES: usize = 200;
 
 /// How many lines wait for a program that does not read. Further ones are lost.
@@ -29,9 +28,6 @@ const MAX_WAITING_LINES: usize = 10_000;
 /// left out: a loop without a pause would fill the record of the run within seconds.
 const MAX_ERRORS: usize = 200;
 const MAX_MESSAGES: usize = 5_000;
-
-/// The end of the line that says that reports are missing.
-pub(super) const REPORTS_LEFT_OUT: &str = "reports in a second: the others are left out";
 
 /// The longest line of standard error that is not a report. The rest of it is cut off.
 const MAX_ERROR_CHARS: usize = 4_000;
@@ -239,7 +235,9 @@ impl Processes {
             let mut output = output(true);
             thread::spawn(move || {
                 let _reads = reads;
-                read_lines(stderr, |line| output.pass_on(line));
+                read_lines(stderr, |line, is_too_long| {
+                    output.pass_on(line, is_too_long)
+                });
                 output.finish();
             });
         }
@@ -247,7 +245,9 @@ impl Processes {
             let processes = self.clone();
             let mut output = output(false);
             thread::spawn(move || {
-                read_lines(stdout, |line| output.pass_on(line));
+                read_lines(stdout, |line, is_too_long| {
+                    output.pass_on(line, is_too_long)
+                });
                 // Without its output, a node is of no use.
                 let status = processes.end(number);
                 // The last lines on standard error must be reported before the end of the process.
@@ -287,13 +287,13 @@ struct Output {
 
 impl Output {
     /// Passes on a line, if it is within the limits. Returns whether somebody listens.
-    fn pass_on(&mut self, mut text: String) -> bool {
+    fn pass_on(&mut self, mut text: String, is_too_long: bool) -> bool {
         if self.since.elapsed() >= Duration::from_secs(1) {
             self.since = Instant::now();
             self.lines = 0;
             self.reports = 0;
         }
-        let is_error = self.is_error || text.starts_with(TOO_LONG);
+        let is_error = self.is_error || is_too_long;
         let is_report = is_error && text.starts_with('{') && Report::is_report(&text);
         if is_error && !is_report {
             if text.len() > MAX_ERROR_CHARS {
@@ -302,16 +302,12 @@ impl Output {
             self.causes.read(&text);
             self.ends_with_cause = self.causes.cause() == Some(&text);
         }
-        let (count, limit, what) = if !is_error {
-            (&mut self.lines, MAX_MESSAGES, MESSAGES_LEFT_OUT)
+        let (count, limit) = if !is_error {
+            (&mut self.lines, MAX_MESSAGES)
         } else if is_report {
-            (&mut self.reports, MAX_MESSAGES, REPORTS_LEFT_OUT)
+            (&mut self.reports, MAX_MESSAGES)
         } else {
-            (
-                &mut self.lines,
-                MAX_ERRORS,
-                "lines in a second: the others are left out",
-            )
+            (&mut self.lines, MAX_ERRORS)
         };
         *count += 1;
         let is_first = *count == limit + 1;
@@ -325,11 +321,18 @@ impl Output {
                 self.left_out.pop_front();
             }
         }
-        !is_first
-            || self.say(Said::Line {
-                text: format!("more than {limit} {what}"),
-                is_error: true,
-            })
+        if !is_first {
+            return true;
+        }
+        let text = if !is_error {
+            HostNote::MessagesLeftOut(limit).to_string()
+        } else if is_report {
+            HostNote::ReportsLeftOut(limit).to_string()
+        } else {
+            format!("more than {limit} lines in a second: the others are left out")
+        };
+        let is_error = true;
+        self.say(Said::Line { text, is_error })
     }
 
     /// Passes on the last lines of a program that has ended, and finally the error that they may have buried.
@@ -340,7 +343,7 @@ impl Output {
             self.causes.cause()
         };
         self.left_out
-            .extend(buried.map(|cause| format!("{CAUSE}{cause}")));
+            .extend(buried.map(|cause| HostNote::LastError(cause).to_string()));
         for text in std::mem::take(&mut self.left_out) {
             let is_error = true;
             self.say(Said::Line { text, is_error });
@@ -418,8 +421,8 @@ fn shell(line: &str) -> Command {
     command
 }
 
-/// Passes on each line, until its reader wants no more.
-fn read_lines(source: impl Read, mut pass_on: impl FnMut(String) -> bool) {
+/// Passes on each line, and whether it is the note about one that is too long, until its reader wants no more.
+fn read_lines(source: impl Read, mut pass_on: impl FnMut(String, bool) -> bool) {
     let mut source = BufReader::new(source);
     loop {
         let mut line = Vec::new();
@@ -430,12 +433,14 @@ fn read_lines(source: impl Read, mut pass_on: impl FnMut(String) -> bool) {
             return;
         }
         let is_too_long = !line.ends_with(b"\n") && line.len() as u64 > MAX_LINE_BYTES;
-        if is_too_long {
-            line = [TOO_LONG.as_bytes(), &line[..QUOTED_BYTES]].concat();
-        }
-        let text = String::from_utf8_lossy(&line);
+        let text = if is_too_long {
+            HostNote::TooLong(&String::from_utf8_lossy(&line[..QUOTED_BYTES])).to_string()
+        } else {
+            String::from_utf8_lossy(&line).into_owned()
+        };
         // The note comes first, because the line may never end.
-        if !pass_on(text.trim_end().to_owned()) || is_too_long && source.skip_until(b'\n').is_err()
+        if !pass_on(text.trim_end().to_owned(), is_too_long)
+            || is_too_long && source.skip_until(b'\n').is_err()
         {
             return;
         }

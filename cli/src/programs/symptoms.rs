@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use glassraft_base::{Micros, NodeId, shorten};
-use glassraft_maelstrom::{HINT, MESSAGES_LEFT_OUT, NO_SUCH_NODE, Report};
-use glassraft_world::{Action, Event, EventKind, NodeEvent};
+use glassraft_maelstrom::{HostNote, Report};
+use glassraft_world::{Action, Event, EventKind, LogLine, NodeEvent, Remark};
 
 use super::cause::CauseFinder;
-use super::process::{REPORTS_LEFT_OUT, TOO_LONG};
 use super::requests::Requests;
 
 /// How many lines of each program explain a failure, how many hints precede them, and how long each can be.
@@ -85,7 +84,7 @@ impl Symptoms {
         self.logged.add(line);
         let has_room = !self.logged.exceeds(&MAX_LOGGED);
         if !has_room {
-            self.note(*node, line);
+            self.note(*node, &HostNote::log_line(line));
         }
         has_room
     }
@@ -108,18 +107,15 @@ impl Symptoms {
         }
     }
 
-    fn note(&mut self, node: NodeId, whole: &str) {
+    fn note(&mut self, node: NodeId, whole: &LogLine) {
         let line = shorten(whole, MAX_CHARS);
-        let is_hint = [HINT, NO_SUCH_NODE, TOO_LONG, "not a message"]
-            .iter()
-            .any(|start| line.starts_with(start));
-        if is_hint && self.hints.len() < MAX_HINTS {
+        if whole.is_about_mistake() && self.hints.len() < MAX_HINTS {
             self.hints.push((node, line.clone()));
         }
-        if line.ends_with(MESSAGES_LEFT_OUT) {
-            self.lost_messages.get_or_insert(node);
-        } else if line.ends_with(REPORTS_LEFT_OUT) {
-            self.lost_reports.get_or_insert(node);
+        match whole.remark() {
+            Some(Remark::MessagesLeftOut) => _ = self.lost_messages.get_or_insert(node),
+            Some(Remark::ReportsLeftOut) => _ = self.lost_reports.get_or_insert(node),
+            _ => {}
         }
         let causes = self.causes.entry(node).or_default();
         causes.read(&line);

@@ -7,11 +7,11 @@
 
 use std::rc::Rc;
 
-use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
+use glassraft_base::stdio::{CommandOutput, Failure, OutputLine, StdStream, lines};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::Run;
 use glassraft_run::systems;
-use glassraft_world::{Action, Outcome, Output, ProgramAction, SystemKind};
+use glassraft_world::{Action, Meaning, Outcome, Output, ProgramAction, SystemKind};
 
 use super::context::{CommandContext, Process, Started};
 use super::shell::signal::Signal;
@@ -31,26 +31,6 @@ struct ClientProgram {
     prompt: Option<Rc<str>>,
     /// Whether the program's input has ended. A run records this as an interruption, but it is not a failure.
     has_read_all: bool,
-}
-
-/// How client programs begin the line that refuses an unknown command or flag.
-const MISUNDERSTOOD: [&str; 8] = [
-    "Error: unknown command ",
-    "Error: unknown flag: ",
-    "Error: unknown shorthand flag: ",
-    "(error) ERR unknown command '",
-    // `redis-cli --raw` prints the error without its label.
-    "ERR unknown command '",
-    "Command not found: ",
-    "Usage: consul",
-    "no such request: ",
-];
-
-/// Whether a client program has printed this line because it does not know the command or a flag. A value that quotes
-/// such an error does not begin with it.
-#[must_use]
-pub fn is_misunderstood(line: &str) -> bool {
-    MISUNDERSTOOD.iter().any(|known| line.starts_with(known))
 }
 
 /// Whether the cluster's system has a client program with this name.
@@ -269,7 +249,9 @@ fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
 fn printed_lines(output: &Output, exit: Option<i32>) -> impl Iterator<Item = OutputLine> {
     let has_failed = exit.is_some_and(|status| status != 0);
     let is_error = output.outcome.map_or(has_failed, Outcome::is_failure);
+    let failure = (output.meaning == Meaning::UnknownCommand).then_some(Failure::UnknownCommand);
     output.text.lines().map(move |text| OutputLine {
+        failure,
         stream: if is_error && (text.contains("simulation") || text.contains("simulated")) {
             StdStream::Stderr
         } else {

@@ -115,10 +115,10 @@ impl ConsoleEntry {
         if self.omitted_lines > 0 {
             let omitted = self.omitted_lines;
             let kept = self.output.len();
-            self.output.push(OutputLine {
-                stream: StdStream::Stderr,
-                text: format!("… {omitted} more lines; the console keeps only {kept}"),
-            });
+            self.output.push(OutputLine::new(
+                StdStream::Stderr,
+                format!("… {omitted} more lines; the console keeps only {kept}"),
+            ));
         }
     }
 }

@@ -37,7 +37,6 @@ mod unsimulated_lines;
 mod wait_limit;
 
 pub use blocking::{BlockingConsole, prompt_node};
-pub use client_program::is_misunderstood;
 pub use complete::complete;
 pub use entries::{ConsoleEntry, EntryId, OutputLimits};
 pub use etcdctl::parse_duration_us;

@@ -388,10 +388,8 @@ impl Console {
         if let Some(command) = reader {
             let prompt = command.process.prompt().to_owned();
             command.process.type_line(line);
-            let echo = line.map(|line| OutputLine {
-                stream: StdStream::Stdin,
-                text: prompt + &displayed(line),
-            });
+            let echo =
+                line.map(|line| OutputLine::new(StdStream::Stdin, prompt + &displayed(line)));
             self.state.entries.print(id, echo.into_iter().collect());
         }
     }

@@ -3,7 +3,6 @@
 use glassraft_world::{Setup, SystemKind};
 
 use super::blocking::BlockingConsole;
-use super::client_program::is_misunderstood;
 
 fn console(system: SystemKind) -> BlockingConsole {
     let setup = Setup {
@@ -14,29 +13,22 @@ fn console(system: SystemKind) -> BlockingConsole {
 }
 
 #[test]
-fn each_program_says_that_it_does_not_know_a_command() {
+fn no_program_is_asked_again_for_a_command_that_it_does_not_know() {
     for (system, line) in [
         (SystemKind::Etcd, "etcdctl putt a b"),
         (SystemKind::Etcd, "etcdctl get a --nonsense"),
         (SystemKind::Etcd, "etcdctl get a -Z"),
         (SystemKind::Redis, "nosuch a"),
-        (SystemKind::Redis, "redis-cli --raw nosuch a"),
+        (SystemKind::Redis, "redis-cli -e --raw nosuch a"),
+        (SystemKind::Raft, "nosuch a"),
         (SystemKind::ZooKeeper, "nosuch a"),
         (SystemKind::Consul, "consul nosuch"),
         (SystemKind::Maelstrom, "nosuch a"),
     ] {
-        let output = console(system).run_line(line).expect("it is complete");
-        assert!(output.lines().any(is_misunderstood), "{output}");
-    }
-}
-
-#[test]
-fn an_unknown_command_is_not_tried_again() {
-    for line in ["retry 30 nosuch", "retry 30 redis-cli -e --raw nosuch"] {
-        let mut console = console(SystemKind::Redis);
+        let mut console = console(system);
         let start = console.run().now();
-        let output = console.run_line(line).expect("it is complete");
-        assert!(console.run().now() < start + 1_000_000, "{output}");
+        let output = console.run_line(&format!("retry 30 {line}"));
+        assert!(console.run().now() < start + 1_000_000, "{output:?}");
     }
 }
 

@@ -9,6 +9,7 @@ use crate::raft_log::Entries;
 use glassraft_base::etcd_api::{Changes, Version};
 use glassraft_base::{Configuration, Contents, HaltReason, Micros, NodeId, Role, TimerKind};
 
+use super::LogLine;
 use super::ServiceMessage;
 
 /// The state that a node recovers from its disk after a crash.
@@ -145,7 +146,7 @@ pub enum NodeEvent {
     /// Whether the node serves clients. It does so from its start on, unless an event says that it does not.
     ServesClients(bool),
     /// The program wrote a line to its log. The members of etcd write none.
-    Logged(Rc<str>),
+    Logged(LogLine),
     /// A program outside of the simulation got a line on its standard input.
     Heard(Rc<str>),
     /// A program outside of the simulation sent a request to a service, or the service sent the reply.

@@ -9,6 +9,6 @@ pub use decode::{TextError, clean_text, decode_text};
 pub use files::Files;
 pub use nearest::nearest;
 pub use output::{
-    CommandOutput, MAX_DISPLAYED_CHARS, MAX_LINE_BYTES, OutputLine, StdStream, displayed, lines,
-    truncate,
+    CommandOutput, Failure, MAX_DISPLAYED_CHARS, MAX_LINE_BYTES, OutputLine, StdStream, displayed,
+    lines, truncate,
 };

@@ -29,14 +29,34 @@ pub struct OutputLine {
     pub stream: StdStream,
     /// The text without its line end.
     pub text: String,
+    /// The failure that the line reports, if the shell has to tell it from others.
+    #[serde(skip)]
+    pub failure: Option<Failure>,
+}
+
+impl OutputLine {
+    /// A line that is only for the user to read.
+    pub fn new(stream: StdStream, text: impl Into<String>) -> Self {
+        Self {
+            stream,
+            text: text.into(),
+            failure: None,
+        }
+    }
+}
+
+/// A failure that a command's exit status does not identify.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// A client program does not know the command or a flag, so that another try would fail too.
+    UnknownCommand,
+    /// A request of `etcdctl` has failed, so that another try may succeed.
+    Request,
 }
 
 /// Splits a text into lines of one stream.
 pub fn lines(stream: StdStream, text: &str) -> impl Iterator<Item = OutputLine> {
-    text.lines().map(move |text| OutputLine {
-        stream,
-        text: text.to_owned(),
-    })
+    text.lines().map(move |text| OutputLine::new(stream, text))
 }
 
 /// The last lines that a command printed, and its exit status.
@@ -69,6 +89,15 @@ impl CommandOutput {
             lines: Vec::new(),
             exit,
         }
+    }
+
+    /// The same output, whose first line reports this failure.
+    #[must_use]
+    pub fn reporting(mut self, failure: Failure) -> Self {
+        if let Some(first) = self.lines.first_mut() {
+            first.failure = Some(failure);
+        }
+        self
     }
 
     /// Appends a text to one of the streams.

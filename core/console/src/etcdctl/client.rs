@@ -14,7 +14,7 @@ use glassraft_base::etcd_api::{
     AuthenticateRequest, Code, Error, Request, RequestResult, Response, StreamRequest,
     StreamResponse,
 };
-use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
+use glassraft_base::stdio::{CommandOutput, Failure, OutputLine, StdStream, lines};
 use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId, invariant};
 use glassraft_run::{NodeState, Run};
 use glassraft_world::{Action, ActionError, ProgramAction};
@@ -402,8 +402,8 @@ impl Client<'_> {
 
     /// Prints an error and exits.
     pub(crate) fn fail<T>(&mut self, error: impl Display, exit: i32) -> ControlFlow<i32, T> {
-        self.print_error(&format!("Error: {error}"));
-        Break(exit)
+        let output = CommandOutput::failure(format!("Error: {error}"), exit);
+        self.exit_with(output.reporting(Failure::Request))
     }
 
     /// Prints an output and exits with its status.

@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 
-use glassraft_base::stdio::CommandOutput;
+use glassraft_base::stdio::{CommandOutput, Failure};
 
 use super::commands::{CommandSpec, Tool};
 use super::exit::{BAD_ARGS, ERROR};
-use super::flags::{self, Flag, FlagSet, HELP};
+use super::flags::{self, Flag, FlagError, FlagSet, HELP};
 use super::go::strconv::quote;
 use super::help;
 
@@ -76,8 +76,12 @@ impl<'a> ParsedCommand<'a> {
         {
             return Err(unknown_command(tool, &rest[index]));
         }
-        let flags = FlagSet::parse(&all_flags(tool, spec), &rest)
-            .map_err(|error| usage_error(spec, error))?;
+        let flags = FlagSet::parse(&all_flags(tool, spec), &rest).map_err(|error| match error {
+            FlagError::Unknown(_) | FlagError::UnknownShorthand(..) => {
+                usage_error(spec, error).reporting(Failure::UnknownCommand)
+            }
+            _ => usage_error(spec, error),
+        })?;
         if spec.path == "help" && !flags.is_set("help") {
             return Err(help_topic(tool, &flags.arguments));
         }
@@ -216,7 +220,7 @@ fn unknown_command(tool: Tool, name: &str) -> CommandOutput {
     }
     let again = if tool == Tool::Etcdutl { &*error } else { "" };
     let text = format!("{error}Run '{tool_name} --help' for usage.\n{again}");
-    CommandOutput::failure(text, ERROR)
+    CommandOutput::failure(text, ERROR).reporting(Failure::UnknownCommand)
 }
 
 fn similar_commands(tool: Tool, name: &str) -> Vec<&'static str> {

@@ -32,10 +32,7 @@ pub(crate) struct Machines<'a> {
 
 /// A line from the simulation itself, which no real program would print.
 pub(crate) fn note(text: impl AsRef<str>) -> OutputLine {
-    OutputLine {
-        stream: StdStream::Stderr,
-        text: format!("glassraft: {}", text.as_ref()),
-    }
+    OutputLine::new(StdStream::Stderr, format!("glassraft: {}", text.as_ref()))
 }
 
 impl<'a> Machines<'a> {

@@ -1,10 +1,9 @@
 //! `retry`: runs a command again until it succeeds.
 
-use crate::client_program::is_misunderstood;
 use crate::context::{CommandContext, Process, Started};
 use crate::etcdctl::BAD_CONNECTION;
 use crate::notation::parse_gnu_time_us;
-use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream};
+use glassraft_base::stdio::{CommandOutput, Failure, OutputLine, StdStream};
 use glassraft_base::{Change, Micros};
 
 use super::lexer::Token;
@@ -18,11 +17,6 @@ const PAUSE_US: Micros = 100_000;
 /// The exit statuses for a mistake in the line, which another try would repeat: those of the lab, `timeout`, the shell
 /// and `etcdctl`.
 const WRONG: [i32; 4] = [2, 125, 127, 128];
-
-/// Whether a line is an error of `etcdctl` with its status for a failed connection, which is also the lab's status for a mistake.
-fn is_bad_connection(exit: i32, line: &OutputLine) -> bool {
-    exit == BAD_CONNECTION && line.text.starts_with("Error: ")
-}
 
 /// Starts the command of these tokens, at this depth of nested commands.
 pub(super) type Start =
@@ -114,12 +108,17 @@ impl Process for Retry {
         if let Some(output) = &mut ended
             && output.exit != 0
         {
-            let lines = || said.iter().chain(&output.lines);
+            let reports = |failure| {
+                let mut lines = said.iter().chain(&output.lines);
+                lines.any(|line| line.failure == Some(failure))
+            };
             let behaviour = context.run.setup().behaviour;
+            // The status of `etcdctl` for a failed connection is also the lab's status for a mistake.
             let may_connect_later = behaviour.has(Change::RetriedConnections)
-                && lines().any(|line| is_bad_connection(output.exit, line));
+                && output.exit == BAD_CONNECTION
+                && reports(Failure::Request);
             let is_wrong = WRONG.contains(&output.exit) && !may_connect_later
-                || lines().any(|line| is_misunderstood(&line.text));
+                || reports(Failure::UnknownCommand);
             if !is_wrong && now < self.ends_at {
                 self.running = None;
                 self.next_at = now + PAUSE_US;

@@ -8,7 +8,8 @@ use glassraft_base::etcd_api::Error;
 use glassraft_base::kubernetes::ObjectWrite;
 use glassraft_base::{Configuration, HaltReason, NodeId};
 use glassraft_world::{
-    Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent, Staleness, SystemKind,
+    Action, EventKind, LogLine, LossReason, MessageKind, Packet, ProgramEvent, Staleness,
+    SystemKind,
 };
 
 use super::{Refusal, Situation, Subject, Tally};
@@ -77,7 +78,7 @@ pub enum Caption {
     /// A leader has not heard from a quorum for an election timeout, and steps down.
     LostQuorum { node: NodeId },
     /// The program on a node has written a line to its log.
-    Logged { node: NodeId, line: Rc<str> },
+    Logged { node: NodeId, line: LogLine },
     /// The service `seq-kv` answered the program on a node from an old state.
     StaleReply { node: NodeId, stale: Staleness },
     /// An event of a client program.

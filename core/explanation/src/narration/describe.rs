@@ -179,7 +179,7 @@ fn describe_node_event(node: NodeId, event: &NodeEvent) -> Option<Caption> {
         },
         NodeEvent::Logged(line) => Caption::Logged {
             node,
-            line: Rc::clone(line),
+            line: line.clone(),
         },
         NodeEvent::Service(message) => Caption::StaleReply {
             node,

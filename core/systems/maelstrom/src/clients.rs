@@ -100,9 +100,7 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
     environment.emit_program(id, node, ProgramEvent::Typed(words.into()));
     let line = match body {
         Ok(body) => message::request(id, node, body, request).into(),
-        Err(error) => {
-            return end_request(environment, id, Output::response(error, Outcome::Refused));
-        }
+        Err(refusal) => return end_request(environment, id, refusal),
     };
     let deadline = ClientTimer::Deadline(id, request);
     environment.schedule_after(timeout_us, ScheduledEvent::Client(deadline));

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_world::{Action, Event, EventId, EventKind, LinkChange, NodeEvent, share_group};
+use glassraft_world::{
+    Action, Event, EventId, EventKind, LinkChange, NodeEvent, Remark, share_group,
+};
 
 /// How long a program may take to tell all nodes something. Maelstrom waits as long before its last reads
 /// (`github.com/jepsen-io/maelstrom`, `core.clj`).
 pub const RECOVERY_US: Micros = 10_000_000;
-
-/// The end of the line that says that a program sends more than is passed on.
-pub const MESSAGES_LEFT_OUT: &str = "messages in a second: the others are left out";
 
 /// A message that travels for longer than this is late.
 const LATE_US: Micros = 1_000_000;
@@ -51,7 +50,9 @@ impl Calm {
                 }
                 NodeEvent::Crashed(_) => self.set(at, Fault::Down(*node), true),
                 // The program has lost messages that no fault has taken.
-                NodeEvent::Logged(line) if line.ends_with(MESSAGES_LEFT_OUT) => self.since = at,
+                NodeEvent::Logged(line) if line.remark() == Some(&Remark::MessagesLeftOut) => {
+                    self.since = at
+                }
                 _ => {}
             },
             EventKind::Acted { action, .. } => self.act(at, action),

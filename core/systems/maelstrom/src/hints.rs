@@ -7,9 +7,6 @@ use glassraft_base::{Micros, NodeId};
 
 use super::message::Envelope;
 
-/// The prefix of a line with a hint.
-pub const HINT: &str = "hint: ";
-
 /// A program that has been silent for this long is probably blocked, and not just waiting for a slow reply.
 const SILENCE_US: Micros = 900_000;
 
@@ -73,6 +70,6 @@ impl Hints {
     }
 
     pub(super) fn once(&mut self, mistake: Mistake, text: &str) -> Option<String> {
-        self.told.insert(mistake).then(|| format!("{HINT}{text}"))
+        self.told.insert(mistake).then(|| format!("hint: {text}"))
     }
 }

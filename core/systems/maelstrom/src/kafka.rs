@@ -23,9 +23,6 @@ pub const MAX_POSITIONS: usize = 1_024;
 /// The longest key or message in the evidence.
 const MAX_CHARS: usize = 24;
 
-/// The anomaly of a message after the last one that was polled.
-const UNSEEN: &str = "unseen";
-
 /// A message that a client has heard to be at an offset.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Placed {
@@ -166,9 +163,9 @@ impl Logs {
             .logs
             .iter()
             .filter(|_| self.is_tested && self.messages < MAX_MESSAGES);
-        if let Some((key, anomaly)) = logs.find_map(|(key, log)| Some((key.clone(), log.missed()?)))
-        {
-            if anomaly.1.starts_with(UNSEEN) {
+        let missed = logs.find_map(|(key, log)| Some((key.clone(), log.missed()?)));
+        if let Some((key, (anomaly, is_passed))) = missed {
+            if !is_passed {
                 self.late.get_or_insert(reporter.event);
             }
             self.report(&key, Err(anomaly), reporter);
@@ -301,8 +298,8 @@ impl Log {
         }
     }
 
-    /// The first confirmed message that no poll has returned.
-    fn missed(&self) -> Option<Anomaly> {
+    /// The first confirmed message that no poll has returned, and whether a poll has returned a later one.
+    fn missed(&self) -> Option<(Anomaly, bool)> {
         let mut offsets = self.offsets.iter();
         let is_due = |placed: &Placed| {
             self.sends
@@ -311,14 +308,14 @@ impl Log {
         };
         let (offset, all) = offsets.find(|(_, all)| all[0].polled.is_none() && is_due(&all[0]))?;
         let is_passed = offsets.any(|(_, later)| later[0].polled.is_some());
-        let name = if is_passed { "lost-write" } else { UNSEEN };
+        let name = if is_passed { "lost-write" } else { "unseen" };
         let message = shown(&all[0].message);
         let evidence = Evidence::from(format!(
             "{name}: {message} was acknowledged at offset {offset}"
         ))
         .citing(all[0].event)
         .then(", but no poll has returned it");
-        Some((*offset, evidence))
+        Some(((*offset, evidence), is_passed))
     }
 }
 

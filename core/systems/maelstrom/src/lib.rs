@@ -33,6 +33,7 @@ mod exact_json;
 mod fault_free_period;
 pub mod figures;
 mod hints;
+mod host_note;
 pub mod kafka;
 pub mod line;
 mod message;
@@ -48,9 +49,8 @@ mod stores;
 pub mod transactions;
 mod workload_mix;
 
-pub use fault_free_period::{MESSAGES_LEFT_OUT, RECOVERY_US};
-pub use hints::HINT;
-pub use node::NO_SUCH_NODE;
+pub use fault_free_period::RECOVERY_US;
+pub use host_note::HostNote;
 pub use promises::ProgramChecker;
 pub use report::{Report, ReportShortener};
 pub use request::{is_request, is_request_name, is_worker};
@@ -72,9 +72,6 @@ pub fn start(
 ) -> Result<Box<dyn Simulation>, SetupError> {
     Ok(Box::new(World::<Maelstrom>::new(setup, seed, events)?))
 }
-
-/// The start of the line on standard error that says that a program has ended by itself.
-pub const ENDED: &str = "the program has ended";
 
 /// What the list of systems says about such nodes.
 pub const INFO: SystemInfo = SystemInfo {

@@ -3,8 +3,6 @@
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::node::NO_SUCH_NODE;
-
 /// The sender and the type of a message, in the words of the program.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct MessageLine {
@@ -34,14 +32,6 @@ impl MessageLine {
     #[must_use]
     pub fn parse(line: &str) -> Option<Self> {
         serde_json::from_str(line).ok()
-    }
-
-    /// Reads the message in a line of the log that says that it has no receiver.
-    #[must_use]
-    pub fn without_receiver(logged: &str) -> Option<Self> {
-        let said = logged.strip_prefix(NO_SUCH_NODE)?;
-        let mut colons = said.match_indices(": ");
-        colons.find_map(|(at, colon)| Self::parse(&said[at + colon.len()..]))
     }
 }
 

@@ -5,13 +5,14 @@ use std::rc::Rc;
 use glassraft_base::{Change, Clock, Contents, Micros, NodeId, Role};
 use glassraft_world::raft_log::{Entries, LogEntry};
 use glassraft_world::{
-    Action, ActionError, DurableState, Node, NodeEvent, NodeHost, Parts, Service, Setup, System,
-    World, report_start,
+    Action, ActionError, DurableState, LogLine, Node, NodeEvent, NodeHost, Parts, Remark, Service,
+    Setup, System, World, report_start,
 };
 
 use super::Maelstrom;
 use super::clients::{on_deadline, send_held, start_operation};
 use super::hints::{Hints, Mistake};
+use super::host_note::HostNote;
 use super::message::{self, Envelope, Message, Receiver};
 use super::report::ReportLine;
 use super::services::{ask_service, on_service_arrival};
@@ -21,10 +22,6 @@ use super::state::{Client, ClientTimer, Clients};
 const INIT_LIMIT_US: Micros = 10_000_000;
 
 const UNANSWERED: &str = "the program has not answered init in 10 seconds: each message needs a line end, and a flush after it";
-
-/// The start of the line that Glassraft logs when a program sends a message to an unknown receiver. The receiver's name
-/// and the message follow.
-pub const NO_SUCH_NODE: &str = "there is no node ";
 
 const SERVICES: &str = " (the services are lin-kv, seq-kv, lww-kv and lin-tso)";
 
@@ -102,13 +99,12 @@ impl ProgramNode {
         };
         let is_awake = self.runs && host.environment.node(self.node).backlog.is_none();
         if is_awake && let Some(text) = hint {
-            host.emit(NodeEvent::Logged(text.into()));
+            host.emit(mistake(text));
         }
     }
 
     /// Passes on a line that the program has printed.
     fn print(&mut self, line: &str, host: &mut NodeHost<'_, Maelstrom>) {
-        let log = |text: String| NodeEvent::Logged(text.into());
         let is_whole = host.environment.behaviour.has(Change::WholeMaelstrom);
         let any_body = |error| {
             if !is_whole {
@@ -122,13 +118,13 @@ impl ProgramNode {
                 let text = format!(
                     "not a message ({error}): each is one line of JSON, and all else belongs to standard error: {line}"
                 );
-                host.emit(log(text));
+                host.emit(mistake(text));
                 return;
             }
         };
         let hint = self.hints.on_print(self.node, &envelope, host.now());
         if is_whole && let Some(text) = hint {
-            host.emit(log(text));
+            host.emit(mistake(text));
         }
         if is_whole && let Some(service) = Service::by_name(&envelope.dest) {
             return ask_service(host.environment, self.node, service, line);
@@ -151,10 +147,12 @@ impl ProgramNode {
             receiver => {
                 let may_be_service = is_whole && receiver.is_none() && envelope.dest.len() > 3;
                 let known = if may_be_service { SERVICES } else { "" };
-                host.emit(log(format!(
-                    "{NO_SUCH_NODE}{}{known}: {line}",
-                    envelope.dest
-                )));
+                let text = format!("there is no node {}{known}: {line}", envelope.dest);
+                let remark = Remark::NoReceiver {
+                    receiver: envelope.dest.to_string(),
+                    kind: envelope.body.kind.to_string(),
+                };
+                host.emit(NodeEvent::Logged(LogLine::of_remark(text, remark)));
             }
         }
     }
@@ -162,11 +160,10 @@ impl ProgramNode {
     /// Shows a line of standard error, and what it reports.
     fn log(&mut self, line: &str, host: &mut NodeHost<'_, Maelstrom>) {
         let Some(line) = ReportLine::parse(line) else {
-            let text = match ReportLine::mistake(line) {
-                Some(mistake) => format!("not a report ({mistake}): {line}").into(),
-                None => line.into(),
-            };
-            host.emit(NodeEvent::Logged(text));
+            host.emit(match ReportLine::mistake(line) {
+                Some(why) => mistake(format!("not a report ({why}): {line}")),
+                None => NodeEvent::Logged(HostNote::log_line(line)),
+            });
             return;
         };
         // Entries between two reports can be missing, for example after a restart. Then the log is unknown.
@@ -222,6 +219,11 @@ impl ProgramNode {
     }
 }
 
+/// The event of a line that tells the student what is wrong with the program.
+fn mistake(text: String) -> NodeEvent {
+    NodeEvent::Logged(LogLine::of_remark(text, Remark::Mistake))
+}
+
 impl Node<Maelstrom> for ProgramNode {
     fn is_running(&self) -> bool {
         self.runs
@@ -239,7 +241,7 @@ impl Node<Maelstrom> for ProgramNode {
         *waited += self.tick_us;
         if *waited >= INIT_LIMIT_US {
             self.unanswered_us = None;
-            host.emit(NodeEvent::Logged(UNANSWERED.into()));
+            host.emit(mistake(UNANSWERED.to_owned()));
         }
     }
 

@@ -8,9 +8,10 @@ use serde_json::Value;
 use glassraft_base::text::shorten;
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::promises::Evidence;
-use glassraft_world::{Action, Event, EventId, EventKind, Outcome, ProgramEvent, Workload};
+use glassraft_world::{
+    Action, Event, EventId, EventKind, Meaning, Outcome, ProgramEvent, Workload,
+};
 
-use super::reply::MALFORMED;
 use super::request;
 
 /// The longest answer in the evidence.
@@ -39,6 +40,7 @@ pub(super) struct Answer<'a> {
     pub(super) outcome: Outcome,
     /// What the client has printed.
     pub(super) text: &'a str,
+    pub(super) meaning: &'a Meaning,
     pub(super) event: EventId,
     pub(super) at: Micros,
 }
@@ -152,6 +154,7 @@ impl Operations {
                 let answer = Answer {
                     outcome: output.outcome?,
                     text: &output.text,
+                    meaning: &output.meaning,
                     event: id,
                     at: event.at,
                 };
@@ -181,7 +184,7 @@ impl Operations {
         if !asked.is_of_workload {
             return;
         }
-        let is_malformed = answer.text.starts_with(MALFORMED);
+        let is_malformed = *answer.meaning == Meaning::MalformedReply;
         let failure = || {
             let node = asked.node;
             let kind = asked.kind();

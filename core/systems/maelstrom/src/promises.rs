@@ -228,7 +228,7 @@ impl ProgramChecker {
             Some(Step::Answered(asked, answer)) => {
                 self.answers.hear(&asked, &answer, reporter);
                 self.is_store |= !asked.body["key"].is_null()
-                    && reveals_store(asked.kind(), answer.outcome, answer.text);
+                    && reveals_store(asked.kind(), answer.outcome, answer.meaning);
                 self.has_added |= asked.kind() == "add" && answer.outcome == Outcome::Done;
                 self.kafka.hear(&asked, &answer, reporter);
                 self.transactions.hear(&asked, &answer, reporter);

@@ -14,9 +14,6 @@ use super::message::Body;
 use super::request::{NO_VALUE, text};
 use super::state::Client;
 
-/// How a client begins to say that a reply lacks what it has asked for.
-pub(super) const MALFORMED: &str = "malformed reply: ";
-
 /// The longest part of a malformed reply that a client prints.
 const MAX_CHARS: usize = 40;
 
@@ -150,18 +147,20 @@ fn failure(body: &Body) -> Output {
     };
     let said = body.fields.get("text").map(text).unwrap_or_default();
     let shown_code = code.map_or_else(String::new, |code| format!(" {code}"));
-    Output::response(format!("error{shown_code}: {said}"), outcome)
+    let output = Output::response(format!("error{shown_code}: {said}"), outcome);
+    if code.is_some_and(|code| NOT_UNDERSTOOD.contains(&code)) {
+        return output.with_meaning(Meaning::UnsupportedRequest);
+    }
+    output
 }
 
 /// Whether only a key-value store would end a request of this type in this way. A counter answers `read` too, but it
 /// never misses a key, and it does not understand writes.
-pub(super) fn reveals_store(asked: &str, outcome: Outcome, printed: &str) -> bool {
+pub(super) fn reveals_store(asked: &str, outcome: Outcome, meaning: &Meaning) -> bool {
     match (asked, outcome) {
-        ("read", Outcome::Done) => printed == NO_VALUE,
+        ("read", Outcome::Done) => *meaning == Meaning::Found(None),
         ("write" | "cas", Outcome::Done) => true,
-        ("write" | "cas", Outcome::Refused) => !NOT_UNDERSTOOD
-            .iter()
-            .any(|code| printed.starts_with(&format!("error {code}:"))),
+        ("write" | "cas", Outcome::Refused) => *meaning != Meaning::UnsupportedRequest,
         _ => false,
     }
 }
@@ -272,5 +271,6 @@ pub(super) fn examine(body: &Body, client: &Client) -> Output {
         (Some(_), Some(Value::Null), _) => return found(None),
         (Some(_), Some(value), _) => return found(Some(text(value))),
     };
-    Output::response(format!("{MALFORMED}{mistake}"), Outcome::Unknown)
+    Output::response(format!("malformed reply: {mistake}"), Outcome::Unknown)
+        .with_meaning(Meaning::MalformedReply)
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use glassraft_world::KeyAccess;
+use glassraft_world::{KeyAccess, Outcome, Output};
 
 /// What a read prints if there is no such key.
 pub(super) const NO_VALUE: &str = "none";
@@ -20,7 +20,8 @@ pub fn is_request_name(word: &str) -> bool {
 }
 
 /// The request that the words stand for.
-pub(super) fn body(words: &[String]) -> Result<Value, String> {
+pub(super) fn body(words: &[String]) -> Result<Value, Output> {
+    let refusal = |text: String| Output::response(text, Outcome::Refused);
     let words: Vec<&String> = words.iter().collect();
     let name = words.first().map_or("", |name| name.as_str());
     Ok(match (name, &words[..]) {
@@ -38,18 +39,23 @@ pub(super) fn body(words: &[String]) -> Result<Value, String> {
         ("add", [_, number]) => json!({"type": "add", "delta": json_of(number)}),
         ("insert", [_, element]) => json!({"type": "add", "element": json_of(element)}),
         ("send", [_, key, message]) => json!({"type": "send", "key": key, "msg": json_of(message)}),
-        ("poll", [_, pairs @ ..]) => json!({"type": "poll", "offsets": offsets(pairs)?}),
+        ("poll", [_, pairs @ ..]) => {
+            json!({"type": "poll", "offsets": offsets(pairs).map_err(refusal)?})
+        }
         ("commit", [_, pairs @ ..]) => {
-            json!({"type": "commit_offsets", "offsets": offsets(pairs)?})
+            json!({"type": "commit_offsets", "offsets": offsets(pairs).map_err(refusal)?})
         }
         ("committed", [_, keys @ ..]) => json!({"type": "list_committed_offsets", "keys": keys}),
-        ("txn", [_, steps @ ..]) => json!({"type": "txn", "txn": transaction(steps)?}),
+        ("txn", [_, steps @ ..]) => {
+            json!({"type": "txn", "txn": transaction(steps).map_err(refusal)?})
+        }
         (text, [_]) if text.starts_with('{') => {
-            let body: Value = serde_json::from_str(text).map_err(|error| error.to_string())?;
+            let body: Value =
+                serde_json::from_str(text).map_err(|error| refusal(error.to_string()))?;
             if body["type"].is_string() {
                 body
             } else {
-                return Err("a body needs a type".to_owned());
+                return Err(refusal("a body needs a type".to_owned()));
             }
         }
         _ => return Err(unknown(name)),
@@ -57,8 +63,8 @@ pub(super) fn body(words: &[String]) -> Result<Value, String> {
 }
 
 /// What a client prints of a line that is no request.
-pub(super) fn unknown(name: &str) -> String {
-    format!("no such request: {name}; `help' lists them")
+pub(super) fn unknown(name: &str) -> Output {
+    Output::unknown_command(format!("no such request: {name}; `help' lists them"))
 }
 
 /// Converts a word to a JSON number if that keeps its spelling, and otherwise to a string: `007` stays a string.

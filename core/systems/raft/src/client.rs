@@ -275,7 +275,7 @@ fn begin(world: &mut World<PaperRaft>, id: RequestId, words: &[String], timeout_
             });
             go_on(world, id);
         }
-        (Err(error), _) => finish(env, id, Output::response(error, Outcome::Refused)),
+        (Err(refusal), _) => finish(env, id, refusal),
         (Ok(_), None) => {}
     }
 }

@@ -43,9 +43,11 @@ pub fn is_request_name(word: &str) -> bool {
     matches!(word, "put" | "append" | "get" | "del")
 }
 
-pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
+/// The command of a line, or else what the client prints.
+pub(crate) fn parse(words: &[String]) -> Result<Command, Output> {
+    let refusal = |text: String| Err(Output::response(text, Outcome::Refused));
     if words.iter().any(|word| word.len() > MAX_TEXT_BYTES) {
-        return Err(too_long());
+        return refusal(too_long());
     }
     let name = words.first().map_or("", String::as_str);
     Ok(match (name, words.get(1..).unwrap_or_default()) {
@@ -54,9 +56,12 @@ pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
         ("get", [key]) => Command::Get(key.clone()),
         ("get", [key, _]) if is_local_read(words) => Command::Get(key.clone()),
         ("del", [key]) => Command::Del(key.clone()),
-        ("put" | "append", _) => return Err(format!("Error: {name} takes a key and a value")),
-        ("get" | "del", _) => return Err(format!("Error: {name} takes a key")),
-        _ => return Err(format!("Error: unknown command `{name}'; {USAGE}")),
+        ("put" | "append", _) => return refusal(format!("Error: {name} takes a key and a value")),
+        ("get" | "del", _) => return refusal(format!("Error: {name} takes a key")),
+        _ => {
+            let text = format!("Error: unknown command `{name}'; {USAGE}");
+            return Err(Output::unknown_command(text));
+        }
     })
 }
 

@@ -5,6 +5,9 @@ use std::fmt::Write as _;
 
 use bytes::Bytes;
 
+/// How the protocol says that a server does not know a command. Its errors are only text, so a client has nothing else to go by.
+const UNKNOWN_COMMAND: &str = "ERR unknown command";
+
 /// A reply, in the types of the protocol (RESP).
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
@@ -34,7 +37,14 @@ impl Reply {
     /// The response of a client program that prints this reply as `text`.
     pub(crate) fn printed_as(&self, text: String) -> Output {
         let meaning = match self {
+            Self::Error(error) if error.starts_with(UNKNOWN_COMMAND) => {
+                return Output::unknown_command(text);
+            }
             Self::Error(_) => return Output::response(text, Outcome::Refused),
+            Self::Integer(number) => Meaning::Number(*number),
+            Self::Array(replies) if replies.iter().any(|it| matches!(it, Self::Error(_))) => {
+                Meaning::PartialFailure
+            }
             Self::Bulk(value) => Meaning::Found(Some(String::from_utf8_lossy(value).into())),
             Self::Nil => Meaning::Found(None),
             _ if *self == Self::OK => Meaning::Confirmation,
@@ -52,6 +62,16 @@ impl Reply {
     /// An error with the code `ERR`.
     pub(super) fn error(message: impl AsRef<str>) -> Self {
         Self::Error(format!("ERR {}", message.as_ref()))
+    }
+
+    /// The error for a command with a name that the server does not know.
+    pub(super) fn unknown_command(words: &[impl AsRef<[u8]>]) -> Self {
+        let mut texts = words.iter().map(|it| String::from_utf8_lossy(it.as_ref()));
+        let name = texts.next().unwrap_or_default();
+        let arguments: String = texts.map(|word| format!("'{word}' ")).collect();
+        Self::Error(format!(
+            "{UNKNOWN_COMMAND} '{name}', with args beginning with: {arguments}"
+        ))
     }
 
     /// A truth value as the integer 1 or 0.

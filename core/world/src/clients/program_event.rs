@@ -69,6 +69,18 @@ pub struct Output {
 pub enum Meaning {
     /// The command has found this value, or else no such key.
     Found(Option<String>),
+    /// The command has found these keys, with their values.
+    Listed(Vec<(String, String)>),
+    /// The command has returned this number, such as how many keys it has deleted.
+    Number(i64),
+    /// The transaction has run, but one of its commands has failed.
+    PartialFailure,
+    /// The program or its server does not know the command.
+    UnknownCommand,
+    /// A student's program does not support this type of request, or cannot read it.
+    UnsupportedRequest,
+    /// The reply of a student's program lacks what the request has asked for.
+    MalformedReply,
     /// The command has succeeded, and has nothing else to say.
     Confirmation,
     /// Redis has put the command off until the end of its transaction.
@@ -91,6 +103,12 @@ impl Output {
             outcome: Some(outcome),
             ..Self::remark(text)
         }
+    }
+
+    /// The refusal of a command that is not known.
+    #[must_use]
+    pub fn unknown_command(text: impl Into<String>) -> Self {
+        Self::response(text, Outcome::Refused).with_meaning(Meaning::UnknownCommand)
     }
 
     /// An output that does not end a command.

@@ -12,16 +12,19 @@ use serde::{Deserialize, Serialize};
 use crate::browser;
 use crate::model::SavedAt;
 
-use super::tab::{DRAFT_KEY, LECTURE_CLOCK_KEY, LECTURE_KEY, OWN_RUN_KEY, SESSION_KEY};
+use super::tab::{
+    CONSOLE_LINE_KEY, DRAFT_KEY, LECTURE_CLOCK_KEY, LECTURE_KEY, OWN_RUN_KEY, SESSION_KEY,
+};
 
 /// The key of a tab's own bookmark in its storage, and of the latest one of any tab in local storage.
 const KEY: &str = "glassraft.bookmark";
 
 /// The notes of a tab that outlast it. The token of a live cluster and a name that a student has not confirmed end with their tab.
-const NOTES: [&str; 5] = [
+const NOTES: [&str; 6] = [
     SESSION_KEY,
     OWN_RUN_KEY,
     DRAFT_KEY,
+    CONSOLE_LINE_KEY,
     LECTURE_KEY,
     LECTURE_CLOCK_KEY,
 ];

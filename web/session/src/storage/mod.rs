@@ -31,4 +31,4 @@ pub use startup::{StartupState, load_startup};
 pub(crate) use bookmark::{Bookmark, Lifetime};
 pub(crate) use own_run::OwnRunNote;
 pub(crate) use progress::{latest_progress, store_advance, stored_progress};
-pub(crate) use tab::{DRAFT_KEY, LECTURE_CLOCK_KEY, LECTURE_KEY};
+pub(crate) use tab::{CONSOLE_LINE_KEY, DRAFT_KEY, LECTURE_CLOCK_KEY, LECTURE_KEY};

@@ -30,6 +30,9 @@ pub(crate) const LECTURE_CLOCK_KEY: &str = "glassraft.lecture-clock";
 /// The key in the tab's storage for what has been typed into the client's form.
 pub(crate) const DRAFT_KEY: &str = "glassraft.draft";
 
+/// The key in the tab's storage for the unsent line of the console.
+pub(crate) const CONSOLE_LINE_KEY: &str = "glassraft.console-line";
+
 /// The key in the tab's storage that is `true` for as long as a page of the app is open.
 const OPEN_KEY: &str = "glassraft.open";
 

@@ -128,10 +128,7 @@ impl Etcdctl {
         let exit = match started {
             Ok((child, input)) => self.follow(child, input, &mut entry, stopped).await,
             Err(error) => {
-                entry.output.push(OutputLine {
-                    stream: StdStream::Stderr,
-                    text: error,
-                });
+                entry.output.push(OutputLine::new(StdStream::Stderr, error));
                 127
             }
         };
@@ -262,7 +259,7 @@ async fn read_lines(
     while let Ok(Some(mut line)) = output.next_segment().await {
         line.truncate(MAX_LINE_BYTES);
         let text = String::from_utf8_lossy(&line).into_owned();
-        if lines.send(OutputLine { stream, text }).await.is_err() {
+        if lines.send(OutputLine::new(stream, text)).await.is_err() {
             return;
         }
     }

@@ -3,10 +3,7 @@
 //! Each system describes its simplest reads and writes for the linearizability check. Students also use options and
 //! other commands, which are added here.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use serde_json::Value;
 
 use crate::systems;
 use glassraft_base::etcd_api::KeyRange;
@@ -92,14 +89,12 @@ fn of_consul(name: &str, arguments: &[&str]) -> Option<Intent> {
         ("delete", [.., key]) if !key.starts_with('-') => {
             return Some(conditional(Item::deleted(key)));
         }
-        ("export", _) => Form::Json,
-        ("get", _) if has("keys") || has("base64") => Form::Opaque,
-        ("get", _) if has("detailed") => Form::Table,
-        ("get", _) if has("recurse") => Form::Lines,
-        ("get", _) => Form::Plain,
+        ("get", _) if has("keys") => Form::Opaque,
+        ("get" | "export", _) => Form::Plain,
         _ => return None,
     };
-    Some(read(arguments.last().unwrap_or(&""), form, has("stale")))
+    let key = arguments.last().unwrap_or(&"").trim_start_matches('/');
+    Some(read(key, form, has("stale")))
 }
 
 fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
@@ -113,18 +108,7 @@ fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
             .any(|part| part.split('=').next() == Some(name))
     };
     if !is_write {
-        // Other options can hide the value, or print something beside it.
-        let is_quiet =
-            |word: &&str| !word.starts_with('-') || ["-s", "-sS", "--silent", "-X"].contains(word);
-        let form = match (
-            has("raw") && !has("recurse"),
-            arguments.iter().all(is_quiet),
-        ) {
-            (true, true) => Form::Plain,
-            (true, false) => Form::Opaque,
-            (false, _) => Form::Json,
-        };
-        return Some(read(key, form, has("stale")));
+        return Some(read(key, Form::Plain, has("stale")));
     }
     let flag = arguments
         .iter()
@@ -137,74 +121,26 @@ fn of_curl(arguments: &[&str], is_write: bool) -> Option<Intent> {
     is_put.then(|| conditional(item))
 }
 
-/// What a program has printed as the successful response to a command.
+/// What the successful response to a command says.
 pub(super) fn answer(intent: &Intent, output: &Output) -> Answer {
-    let text = &output.text;
-    let items = match intent {
-        Intent::Read(reading) => returned(reading, output).unwrap_or_else(|| vec![Item::default()]),
+    let items = match (intent, &output.meaning) {
+        (Intent::Read(_), Meaning::Listed(pairs)) => {
+            limited(pairs.iter().map(|(key, value)| Item::new(key, value)))
+        }
+        (Intent::Read(reading), meaning) => match (&reading.covers[..], meaning) {
+            ([KeyRange::One(key)], Meaning::Found(value)) => {
+                limited(value.iter().map(|found| Item::new(key, found)))
+            }
+            _ => vec![Item::default()],
+        },
         _ => Vec::new(),
     };
-    let denials: &[&str] = match intent {
-        // `SET NX GET` prints the old value, which can be any text.
-        Intent::Either(success, _) if success.is_empty() => &["", "(nil)"],
-        _ => &["", "(nil)", "0", "(integer) 0", "false"],
-    };
-    let is_denial = denials.contains(&text.lines().last().unwrap_or_default());
-    // A command in a transaction can fail while the others are carried out.
-    let has_error =
-        text.starts_with("Error!") || text.contains("ERR ") || text.contains("WRONGTYPE ");
+    let is_denial = matches!(
+        output.meaning,
+        Meaning::Found(None) | Meaning::Number(0) | Meaning::PartialFailure
+    );
     Answer {
         items,
-        has_held: output.meaning == Meaning::Confirmation || !is_denial && !has_error,
+        has_held: !is_denial,
     }
-}
-
-/// The keys and values in the response to a read; `None` if its text cannot be understood.
-fn returned(reading: &ReadIntent, output: &Output) -> Option<Vec<Item>> {
-    let text = &output.text;
-    let [KeyRange::One(asked)] = &reading.covers[..] else {
-        return None;
-    };
-    let row = |name| {
-        text.lines()
-            .filter_map(move |line| Some(line.strip_prefix(name)?.trim_start()))
-    };
-    Some(match reading.form {
-        Form::Opaque => return None,
-        Form::Plain => limited(output.value().map(|value| Item::new(asked, value))),
-        Form::Lines => limited(text.lines().map(|line| {
-            // If a line has several colons, nothing tells where its key ends.
-            let pair = line
-                .split_once(':')
-                .filter(|(_, value)| !value.contains(':'));
-            pair.map_or_else(Item::default, |(key, value)| Item::new(key, value))
-        })),
-        Form::Table => limited(
-            row("Key ")
-                .zip(row("Value "))
-                .map(|(key, value)| Item::new(key, value)),
-        ),
-        Form::Json => {
-            let objects: Vec<Value> = serde_json::from_str(&text[text.find('[')?..]).ok()?;
-            limited(
-                objects
-                    .iter()
-                    .map(|object| item_in(object).unwrap_or_default()),
-            )
-        }
-    })
-}
-
-/// The item in a JSON object of Consul. The HTTP API capitalises the names of the fields, and `kv export` does not.
-fn item_in(object: &Value) -> Option<Item> {
-    let field = |name: &str| {
-        object
-            .get(name)
-            .or(object.get(name.to_lowercase()))?
-            .as_str()
-    };
-    Some(Item::new(
-        field("Key")?,
-        STANDARD.decode(field("Value")?).ok()?,
-    ))
 }

@@ -123,21 +123,14 @@ pub(super) struct ReadIntent {
     pub(super) form: Form,
 }
 
-/// How a response presents its values.
+/// Whether a response has values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Form {
-    /// The response has the value of one key.
+    /// The response has the values of the keys that it has found.
     #[default]
     Plain,
     /// The response has no values, or none that can be understood.
     Opaque,
-
-    /// A line `KEY:VALUE` for each key.
-    Lines,
-    /// Consul's table with the rows `Key` and `Value`.
-    Table,
-    /// Consul's list of objects, with the values in Base64.
-    Json,
 }
 
 /// What a successful response says.

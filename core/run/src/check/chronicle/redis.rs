@@ -50,8 +50,6 @@ fn set(key: &str, value: &str, options: &[&str]) -> Intent {
     match (has("nx"), has("xx"), has("get")) {
         // The response is the old value, so the write was carried out if there is none.
         (true, _, true) => Intent::Either(Vec::new(), vec![item]),
-        // An old value can look like a denial.
-        (_, true, true) => Intent::Either(vec![item], vec![Item::of_key(key)]),
         (true, ..) | (_, true, _) => Intent::Either(vec![item], Vec::new()),
         _ => Intent::Write(vec![item]),
     }

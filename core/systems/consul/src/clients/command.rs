@@ -23,8 +23,8 @@ pub(super) struct Command {
     print: Print,
     /// What the command tells its user with a response.
     meaning: fn(&Response) -> Meaning,
-    /// The exit status for an error that the command prints.
-    status: fn(&str) -> i32,
+    /// The exit status if the command fails with this result.
+    status: fn(&CallResult) -> i32,
     /// Whether an error only sets the exit status, and is not printed.
     hides_errors: bool,
 }
@@ -49,7 +49,7 @@ impl Command {
         Self { meaning, ..self }
     }
 
-    pub(super) fn with_status(self, status: fn(&str) -> i32, hides_errors: bool) -> Self {
+    pub(super) fn with_status(self, status: fn(&CallResult) -> i32, hides_errors: bool) -> Self {
         Self {
             status,
             hides_errors,
@@ -82,16 +82,16 @@ impl Task for Command {
             Ok(_) if outcome == Outcome::Unknown => Meaning::Doubt,
             _ => Meaning::Other,
         };
+        let failure_status = (self.status)(&result);
         let (text, status) = match (self.print)(&self.request, result) {
             Ok(text) => (text, 0),
             Err(text) => {
-                let status = (self.status)(&text);
                 let shown = if self.hides_errors && !is_unsimulated {
                     String::new()
                 } else {
                     text
                 };
-                (shown, status)
+                (shown, failure_status)
             }
         };
         steps.print_response(Output::response(text, outcome).with_meaning(meaning));

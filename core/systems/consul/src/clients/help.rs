@@ -1,5 +1,7 @@
 //! What `consul` says to a call for help, and to a command that it does not have.
 
+use glassraft_world::Output;
+
 use super::input::Stop;
 
 /// The version that the simulation follows.
@@ -111,7 +113,7 @@ pub(super) fn check(words: &[String]) -> Result<(), Stop> {
         let Some(name) = names.next() else {
             // A group is no command.
             let status = if path.is_empty() { UNKNOWN_COMMAND } else { 1 };
-            return Err(Stop::new(usage(&path), status));
+            return Err(Stop::Ending(Output::unknown_command(usage(&path)), status));
         };
         if is_help(&name) || path.is_empty() && name == "help" {
             return Err(Stop::new(usage(&path), 0));
@@ -126,7 +128,7 @@ pub(super) fn check(words: &[String]) -> Result<(), Stop> {
         let longer = joined.trim_start();
         let Some((.., arguments, _)) = find(longer) else {
             let status = if path.is_empty() { UNKNOWN_COMMAND } else { 1 };
-            return Err(Stop::new(usage(&path), status));
+            return Err(Stop::Ending(Output::unknown_command(usage(&path)), status));
         };
         longer.clone_into(&mut path);
         group = arguments == "<subcommand>";

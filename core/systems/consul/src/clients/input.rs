@@ -1,29 +1,31 @@
 //! Arguments that stand for something else, and why a command line may make no request.
 
+use glassraft_world::{Outcome, Output};
+
 /// Why a command line makes no request yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Stop {
     /// A value comes from the standard input.
     NeedsInput,
-    /// The program prints a text, and ends with this status.
-    Ending(String, i32),
+    /// The program prints this, and ends with this status.
+    Ending(Output, i32),
 }
 
 impl Stop {
     pub(super) fn new(text: String, status: i32) -> Self {
-        Self::Ending(text, status)
+        Self::Ending(Output::response(text, Outcome::Refused), status)
     }
 }
 
 impl From<String> for Stop {
     fn from(text: String) -> Self {
-        Self::Ending(text, 1)
+        Self::new(text, 1)
     }
 }
 
 impl From<&str> for Stop {
     fn from(text: &str) -> Self {
-        Self::Ending(text.to_owned(), 1)
+        Self::new(text.to_owned(), 1)
     }
 }
 

@@ -109,8 +109,10 @@ fn get(words: &[String], beside: NodeId, behaviour: Behaviour) -> Result<Command
         Ok(texts.collect::<Vec<_>>().join(between))
     };
     let command = Command::new(node, request, print);
-    Ok(if names || tree {
+    Ok(if names {
         command
+    } else if tree {
+        command.with_meaning(pairs_in)
     } else {
         command.with_meaning(value_in)
     })
@@ -121,6 +123,13 @@ fn value_in(response: &Response) -> Meaning {
     // The response for a missing key has no body.
     let mut pairs: Vec<KeyPair> = read(&response.body).unwrap_or_default();
     Meaning::Found(pairs.pop().map(|pair| pair.value))
+}
+
+/// The keys and values in the response to a read.
+pub(super) fn pairs_in(response: &Response) -> Meaning {
+    let pairs: Vec<KeyPair> = read(&response.body).unwrap_or_default();
+    let listed = pairs.into_iter().map(|pair| (pair.key, pair.value));
+    Meaning::Listed(listed.collect())
 }
 
 /// The body of a response to a read; `None` if there is no such key.
@@ -301,5 +310,5 @@ fn export(words: &[String], beside: NodeId) -> Result<Command, String> {
         });
         Ok(indented(&to_json(&exported.collect::<Vec<_>>()), "\t"))
     };
-    Ok(Command::new(node, request, print))
+    Ok(Command::new(node, request, print).with_meaning(pairs_in))
 }

@@ -8,8 +8,7 @@ use crate::call::CallId;
 use crate::http::{Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{
-    Environment, EventId, Node, Outcome, Output, ProgramEvent, ProgramHandler, ScheduledEvent,
-    World,
+    Environment, EventId, Node, Output, ProgramEvent, ProgramHandler, ScheduledEvent, World,
 };
 
 use super::input::Stop;
@@ -72,8 +71,8 @@ pub(super) fn launch(
             let reader = Reader::new(words, beside, behaviour);
             (Box::new(reader) as Box<dyn Task>, None)
         }
-        Err(Stop::Ending(text, status)) => {
-            (Box::new(Nothing) as Box<dyn Task>, Some((text, status)))
+        Err(Stop::Ending(output, status)) => {
+            (Box::new(Nothing) as Box<dyn Task>, Some((output, status)))
         }
     };
     let process = Process {
@@ -86,9 +85,8 @@ pub(super) fn launch(
     world.environment.programs.insert(id, node, process);
     match ending {
         None => run(world, id, Task::start),
-        Some((text, status)) => {
-            let step = Step::Print(Output::response(text, Outcome::Refused));
-            carry_out(world, id, vec![step, Step::Exit(status)]);
+        Some((output, status)) => {
+            carry_out(world, id, vec![Step::Print(output), Step::Exit(status)]);
         }
     }
 }

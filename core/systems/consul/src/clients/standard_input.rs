@@ -1,7 +1,6 @@
 //! A program whose command line needs the standard input.
 
 use glassraft_base::{Behaviour, NodeId};
-use glassraft_world::{Outcome, Output};
 
 use super::input::Stop;
 use super::parse;
@@ -41,8 +40,8 @@ impl Reader {
                 task.start(steps);
                 self.task = Some(task);
             }
-            Err(Stop::Ending(text, status)) => {
-                steps.print_response(Output::response(text, Outcome::Refused));
+            Err(Stop::Ending(output, status)) => {
+                steps.print_response(output);
                 steps.exit(status);
             }
             Err(Stop::NeedsInput) => steps.exit(1),

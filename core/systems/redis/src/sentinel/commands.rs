@@ -100,14 +100,7 @@ impl Sentinel {
             },
             ("role" | "sentinel", _) => wrong_arity(&name),
             (name, _) if LACKING.contains(&name) => lacking(name),
-            _ => {
-                let arguments: String =
-                    words[1..].iter().map(|word| format!("'{word}' ")).collect();
-                Reply::error(format!(
-                    "unknown command '{}', with args beginning with: {arguments}",
-                    words[0]
-                ))
-            }
+            _ => Reply::unknown_command(&words),
         }
     }
 

@@ -67,12 +67,8 @@ fn run_line(world: &mut World<ZooKeeper>, id: RequestId, words: &Rc<[String]>) {
             end_line(environment, id, Output::response(text, Outcome::Refused));
         }
         Err(Mistake::Unknown(text)) => {
-            end_line_with(
-                environment,
-                id,
-                Output::response(text, Outcome::Refused),
-                UNKNOWN_COMMAND,
-            );
+            let refusal = Output::unknown_command(text);
+            end_line_with(environment, id, refusal, UNKNOWN_COMMAND);
         }
         Err(Mistake::Crash(text)) => {
             environment.emit_output(id, node, Output::response(text, Outcome::Refused));

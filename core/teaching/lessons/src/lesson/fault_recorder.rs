@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Micros, NodeId, RequestId, Role};
 use glassraft_console::notation;
-use glassraft_maelstrom::{ENDED, RECOVERY_US, is_request, is_worker};
+use glassraft_maelstrom::{HostNote, RECOVERY_US, is_request, is_worker};
 use glassraft_run::Run;
 use glassraft_run::soak::{AWAIT_END, FINISH, FaultPlan, PlannedFault};
 use glassraft_world::{
@@ -176,7 +176,7 @@ impl FaultRecorder {
             return self.change_link(at, (*from, *to), *change);
         }
         if let Action::Output { node, line, .. } = action
-            && line.starts_with(ENDED)
+            && let Some(HostNote::Ended(_)) = HostNote::read(line)
         {
             self.ended.insert(*node);
         }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_base::stdio::{Failure, OutputLine};
 use glassraft_console::{Console, ConsoleEntry, EntryId, notation};
 use glassraft_maelstrom::figures::Rating;
 use glassraft_run::check::RunObserver;
@@ -401,9 +402,18 @@ impl LessonPlayer {
             return Err(LessonError::new(line, hint));
         }
         if is_client && self.mistake.is_none() {
-            let mut output = entry.output.iter().map(|printed| &printed.text);
-            let mistake = output.find(|text| glassraft_console::is_misunderstood(text));
-            self.mistake = mistake.map(|text| LessonError::new(line, text));
+            let is_refusal =
+                |printed: &&OutputLine| printed.failure == Some(Failure::UnknownCommand);
+            let refusal: Vec<&OutputLine> = entry.output.iter().filter(is_refusal).collect();
+            self.mistake = match refusal[..] {
+                [] => None,
+                [only] => Some(LessonError::new(line, &only.text)),
+                // Some clients answer with a whole page of help.
+                _ => Some(LessonError::new(
+                    line,
+                    format!("unknown command: {}", entry.line),
+                )),
+            };
         }
         if entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND) {
             return Ok(());

@@ -113,15 +113,17 @@ impl Store {
     pub(super) fn open_address(&self, view: &mut View) {
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
+        let note = HistoryNote::read();
         if let Some(opened) = self.open_linked_plan(fragment, view) {
+            let resume = |known: HistoryNote| known.resume_lesson(&mut self.0.session.borrow_mut());
             view.view_choice.choose_from(&browser::whole_fragment());
             view.notice = opened
+                .and_then(|()| note.map_or(Ok(()), resume))
                 .err()
                 .map(|error| Rc::new(Notice::CommandFailed(error)));
             return;
         }
         let page_before = replace(&mut view.page, page);
-        let note = HistoryNote::read();
         if self.open_cover_of_address(note.as_ref(), view)
             || self.return_to(note.as_ref().map(|known| known.run), view)
         {

@@ -10,10 +10,16 @@ use glassraft_world::{KeyAccess, Meaning};
 
 use super::command::{Command, Printed};
 use super::input::Stop;
+use super::kv::pairs_in;
 use super::task::{Broken, CallResult};
 
 use options::Options;
 use output::{Printer, failed};
+
+/// The exit statuses of `curl` for the failures of a request.
+const COULD_NOT_CONNECT: i32 = 7;
+const HTTP_ERROR: i32 = 22;
+const EMPTY_REPLY: i32 = 52;
 
 /// The paths below `/v1/` at which the real Consul accepts POST, by its `agent/http_register.go`. A name follows a final slash.
 const POST_PATHS: &str = "acl/login acl/logout acl/templated-policy/preview/ agent/connect/authorize connect/intentions \
@@ -109,7 +115,7 @@ pub(super) fn parse(words: &[String], input: Option<&str>) -> Result<Command, St
         } else {
             refused(host)
         };
-        Stop::new(problem, 7)
+        Stop::new(problem, COULD_NOT_CONNECT)
     })?;
     let printer = Printer {
         host: host.to_owned(),
@@ -132,23 +138,24 @@ pub(super) fn parse(words: &[String], input: Option<&str>) -> Result<Command, St
         }
     };
     let is_raw = request.parameter("raw").is_some();
+    let lists_pairs = request.method == Method::Get
+        && request.path.starts_with("/v1/kv/")
+        && request.parameter("keys").is_none()
+        && (!is_raw || request.parameter("recurse").is_some());
+    let status = |result: &CallResult| match result {
+        Ok(_) => HTTP_ERROR,
+        Err(Broken::Refused) => COULD_NOT_CONNECT,
+        Err(Broken::Closed) => EMPTY_REPLY,
+    };
     let mut command = Command::new(node, request, print);
-    if is_raw {
+    if lists_pairs && !options.hides_body {
+        command = command.with_meaning(pairs_in);
+    } else if is_raw {
         command = command.with_meaning(|response| {
             Meaning::Found((response.status != 404).then(|| response.body.clone()))
         });
     }
     Ok(command.with_status(status, hides_errors))
-}
-
-/// The exit status, which is the number in an error.
-fn status(error: &str) -> i32 {
-    let number = error
-        .split_once("curl: (")
-        .and_then(|(_, rest)| rest.split_once(')'));
-    number
-        .and_then(|(number, _)| number.parse().ok())
-        .unwrap_or(1)
 }
 
 /// What a command does with keys. A read is judged only if it has both parameters `consistent` and `raw`.

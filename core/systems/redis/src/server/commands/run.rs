@@ -52,17 +52,7 @@ impl Call<'_> {
             return Err(Reply::error(format!("the simulation has no {name}")));
         }
         let Some(command) = table::find(&name) else {
-            let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
-            let arguments: String = self
-                .arguments
-                .iter()
-                .skip(1)
-                .map(|word| format!("'{}' ", text(word)))
-                .collect();
-            return Err(Reply::error(format!(
-                "unknown command '{}', with args beginning with: {arguments}",
-                text(&self.arguments[0])
-            )));
+            return Err(Reply::unknown_command(&self.arguments));
         };
         let (count, more) = command.arity;
         let found = self.arguments.len();

@@ -2,8 +2,7 @@
 
 use glassraft_base::Role;
 use glassraft_explanation::narration::{Caption, Subject};
-use glassraft_maelstrom::line::MessageLine;
-use glassraft_world::{EventKind, NodeEvent};
+use glassraft_world::{EventKind, NodeEvent, Remark};
 
 use crate::cluster::programs::workloads;
 use crate::shared::names::{code, named};
@@ -76,14 +75,11 @@ pub(crate) fn sentence(caption: &Caption) -> Option<Phrase> {
             reason = Argument::Choice(reason.name())
         ),
         Caption::Logged { node, line } => {
-            let stray = MessageLine::without_receiver(line)?;
-            let receiver = code(&stray.dest.unwrap_or_default());
-            phrase!(
-                program::NoReceiver,
-                node,
-                message = code(&stray.body.kind),
-                receiver
-            )
+            let Remark::NoReceiver { receiver, kind } = line.remark()? else {
+                return None;
+            };
+            let (message, receiver) = (code(kind), code(receiver));
+            phrase!(program::NoReceiver, node, message, receiver)
         }
         Caption::Routine(EventKind::Node { node, event }) => match event {
             NodeEvent::Became {

@@ -3,10 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_maelstrom::ENDED;
-use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::NodeState;
-use glassraft_world::{EventId, EventKind, NodeEvent};
+use glassraft_world::{EventId, EventKind, LogLine, NodeEvent, Remark};
 
 use super::Programs;
 
@@ -23,7 +21,7 @@ pub struct ProgramLine {
     pub event: EventId,
     /// The event that wrote the line for the first time in this row.
     pub first: EventId,
-    pub text: String,
+    pub text: LogLine,
     pub count: usize,
 }
 
@@ -60,7 +58,7 @@ impl Programs<'_> {
                 continue;
             }
             let later = next.get(node).and_then(|place| lines.get_mut(*place));
-            if let Some(later) = later.filter(|later| *later.text == **text) {
+            if let Some(later) = later.filter(|later| later.text == *text) {
                 later.count += 1;
                 later.first = id;
                 continue;
@@ -74,7 +72,7 @@ impl Programs<'_> {
                 at: event.at,
                 event: id,
                 first: id,
-                text: text.to_string(),
+                text: text.clone(),
                 count: 1,
             });
         }
@@ -108,9 +106,11 @@ impl Programs<'_> {
                 continue;
             };
             match event {
-                NodeEvent::Logged(text) => match (lines.len(), text.strip_prefix(ENDED)) {
-                    (0, Some(status)) => lines.push(status.trim_start_matches(": ").to_owned()),
-                    (1, None) => lines.push(text.to_string()),
+                NodeEvent::Logged(text) => match (lines.len(), text.remark()) {
+                    (0, Some(Remark::Ended(status))) => lines.push(status.clone()),
+                    (1, remark) if !matches!(remark, Some(Remark::Ended(_))) => {
+                        lines.push(text.to_string())
+                    }
                     // A user has stopped the program, or both lines have been found.
                     _ => drop(known.insert(*node)),
                 },
@@ -136,12 +136,12 @@ impl Programs<'_> {
                 event: NodeEvent::Logged(text),
             } = &event.kind
                 && !strays.contains_key(node)
-                && let Some(line) = MessageLine::without_receiver(text)
+                && let Some(Remark::NoReceiver { receiver, kind }) = text.remark()
             {
                 let stray = StrayMessage {
                     at: event.at,
-                    receiver: line.dest.unwrap_or_default(),
-                    kind: line.body.kind,
+                    receiver: receiver.clone(),
+                    kind: kind.clone(),
                 };
                 strays.insert(*node, stray);
             }

@@ -58,6 +58,7 @@ pub(super) fn Prompt() -> Html {
     };
     let onkeydown = {
         let input = input.clone();
+        let store = store.clone();
         Callback::from(move |event: KeyboardEvent| {
             let Some(input) = input.cast::<HtmlTextAreaElement>() else {
                 return;
@@ -73,9 +74,10 @@ pub(super) fn Prompt() -> Html {
             }
         })
     };
-    let oninput = Callback::from(|event: InputEvent| {
+    let oninput = Callback::from(move |event: InputEvent| {
         if let Some(element) = event.target_dyn_into::<HtmlTextAreaElement>() {
             fit(&element);
+            store.keep_console_line(&element.value());
         }
     });
     let names = (1..=nodes).map(|number| (number.to_string(), format!("n{number}$")));
@@ -99,21 +101,24 @@ pub(super) fn Prompt() -> Html {
     }
 }
 
-/// The reference for the input. Each run keeps its unfinished line, also across a change of language or a visit to another screen.
+/// The reference for the input. Each run keeps its unfinished line, also across a reload, a change of language or a visit to another screen.
 #[hook]
 fn use_input() -> NodeRef {
     const LINES: &str = "console lines";
     let input = use_node_ref();
     let kept = use_kept();
     let run = use_view(|view| view.run_key);
+    let store = use_store();
     use_effect_with((input.clone(), run), move |(mounted, _)| {
-        if let Some(new) = mounted.cast::<HtmlTextAreaElement>()
-            && let Some((earlier_run, old)) = exchange(&kept, INPUT, (run, new.clone()))
-        {
+        let Some(new) = mounted.cast::<HtmlTextAreaElement>() else {
+            return;
+        };
+        if let Some((earlier_run, old)) = exchange(&kept, INPUT, (run, new.clone())) {
             keep_unfinished(&kept, LINES, earlier_run, old.value());
-            new.set_value(&unfinished::<String>(&kept, LINES, run).unwrap_or_default());
-            fit(&new);
         }
+        let line = unfinished(&kept, LINES, run).or_else(|| store.kept_console_line());
+        new.set_value(&line.unwrap_or_default());
+        fit(&new);
     });
     input
 }
@@ -219,6 +224,7 @@ impl Typing<'_> {
     fn show(&self, text: &str) {
         self.input.set_value(text);
         fit(self.input);
+        self.store.keep_console_line(text);
     }
 
     /// Completes the line. With an empty line the Tab key moves the focus as usual, so that

@@ -1,7 +1,6 @@
 //! What the programs of students have written to standard error. A click goes to its moment.
 
 use glassraft_component::component;
-use glassraft_maelstrom::{HINT, NO_SUCH_NODE};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -29,12 +28,12 @@ pub(crate) fn ProgramOutput() -> Html {
     });
     let line = |line: &ProgramLine| {
         let onclick = store.on_click(SessionCommand::GoTo(line.event.0 + 1));
-        let is_mistake = is_mistake(&line.text);
+        let is_mistake = line.text.is_about_mistake();
         html! {
             <li key={line.first.0.to_string()} class={is_mistake.then_some("mistake")}
                 data-testid={is_mistake.then_some("program-mistake")}>
                 <button type="button" {onclick}>
-                    <b>{ line.node.to_string() }</b><time>{ seconds(line.at, 6) }</time><code>{ &line.text }</code>
+                    <b>{ line.node.to_string() }</b><time>{ seconds(line.at, 6) }</time><code>{ &*line.text }</code>
                     if line.count > 1 {
                         <small title={texts::panel::printed_times_hint()}>
                             { texts::panel::printed_times(line.count).text() }
@@ -58,10 +57,4 @@ pub(crate) fn ProgramOutput() -> Html {
             }
         </section>
     }
-}
-
-/// Whether Glassraft says here what is wrong with the program.
-fn is_mistake(line: &str) -> bool {
-    let mut mistakes = ["not a message (", "not a report (", HINT, NO_SUCH_NODE].iter();
-    mistakes.any(|start| line.starts_with(start))
 }

@@ -73,6 +73,21 @@ impl Store {
         }
     }
 
+    /// Keeps the line that is being typed into the console.
+    pub fn keep_console_line(&self, line: &str) {
+        let view = self.view();
+        let session = self.0.session.borrow();
+        if view.page != PageView::Embedded && session.is_kept() {
+            draft_note::keep_console_line(view.run_key, line);
+            self.leave_bookmark(&session, &view);
+        }
+    }
+
+    /// The line that was last being typed into the console of the shown run, perhaps on the previous page of this tab.
+    pub fn kept_console_line(&self) -> Option<String> {
+        draft_note::console_line_for(self.view().run_key)
+    }
+
     /// The address that opens the run.
     pub fn address(&self) -> String {
         if !self.0.session.borrow().is_kept() {

@@ -6,32 +6,22 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::browser;
-use crate::model::{Draft, PageView};
+use crate::model::Draft;
 use crate::session::view::View;
 use crate::storage::{CONSOLE_LINE_KEY, DRAFT_KEY};
 
-use super::Store;
 use super::shelf::RunKey;
 
 /// The longest line of the console that is kept, in bytes. A pasted file must not fill the storage that the sessions need.
 const MAX_LINE_BYTES: usize = 64 * 1024;
 
-impl Store {
-    /// Keeps the line that is being typed into the console.
-    pub fn keep_console_line(&self, line: &str) {
-        let view = self.view();
-        let session = self.0.session.borrow();
-        if view.page != PageView::Embedded && session.is_kept() {
-            let is_kept = (1..=MAX_LINE_BYTES).contains(&line.len());
-            write(CONSOLE_LINE_KEY, view.run_key, is_kept.then_some(line));
-            self.leave_bookmark(&session, &view);
-        }
-    }
+pub(super) fn keep_console_line(run: RunKey, line: &str) {
+    let is_kept = (1..=MAX_LINE_BYTES).contains(&line.len());
+    write(CONSOLE_LINE_KEY, run, is_kept.then_some(line));
+}
 
-    /// The line that was last being typed into the console of the shown run, perhaps on the previous page of this tab.
-    pub fn kept_console_line(&self) -> Option<String> {
-        read(CONSOLE_LINE_KEY, self.view().run_key)
-    }
+pub(super) fn console_line_for(run: RunKey) -> Option<String> {
+    read(CONSOLE_LINE_KEY, run)
 }
 
 pub(super) fn keep(view: &View) {

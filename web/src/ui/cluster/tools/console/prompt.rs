@@ -101,7 +101,7 @@ pub(super) fn Prompt() -> Html {
     }
 }
 
-/// The reference for the input. Each run keeps its unfinished line, also across a reload, a change of language or a visit to another screen.
+/// The reference for the input. Each run keeps its unfinished line, also across a reload, another language or another screen.
 #[hook]
 fn use_input() -> NodeRef {
     const LINES: &str = "console lines";

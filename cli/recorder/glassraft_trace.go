@@ -90,6 +90,7 @@ func traceTestOf(tester interface{}, path string, nodes int) *traceTest {
 	}
 	var err error
 	if traceState.file == nil {
+		defer traceLock(path)()
 		traceState.file, err = traceOpen(path)
 	}
 	if err == nil && !traceState.file.hasRoomForATest() {
@@ -118,7 +119,7 @@ func traceTestOf(tester interface{}, path string, nodes int) *traceTest {
 	if test.verdict != nil {
 		version = 2
 	}
-	fields := fmt.Sprintf(`,"version":%d,"nodes":%d,"test":%s`, version, nodes, traceQuote(traceTestName()))
+	fields := fmt.Sprintf(`,"version":%d,"nodes":%d,"test":%s`, version, nodes, traceQuote(traceTestName())) + traceState.file.code
 	traceWrite(append(test.line(test.began, "begin"), fields...))
 	if t, ok := test.verdict.(traceCleaner); ok {
 		t.Cleanup(func() {

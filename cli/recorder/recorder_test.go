@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 )
 
 type entry struct {
@@ -71,6 +70,7 @@ func expectTrace(t *testing.T, run func(), expected ...string) {
 	traceState.file.Close()
 	text, _ := ioutil.ReadAll(file)
 	text = regexp.MustCompile(`"run":\d+,`).ReplaceAll(text, []byte("run "))
+	text = regexp.MustCompile(`,"code":"[0-9a-f]{16}"`).ReplaceAll(text, nil)
 	short := regexp.MustCompile(`(?m)^\{"t":\d+,|"ev":|,"node":0|\}$`).ReplaceAllString(string(text), "")
 	if lines := strings.Split(strings.TrimSpace(short), "\n"); !reflect.DeepEqual(lines, expected) {
 		t.Errorf("the trace is\n%s", short)
@@ -155,22 +155,6 @@ func TestNodesWithoutTheRecorderLeaveNoTest(t *testing.T) {
 		TraceSpawn(tester, []*int{new(int)}, 0, new(int), "name")
 		TraceSpawned("name", new(int))
 	}, "")
-}
-
-func TestASilentRunKeepsItsFileRecent(t *testing.T) {
-	file, err := ioutil.TempFile("", "trace")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer os.Remove(file.Name())
-	defer file.Close()
-	tick, ticks := time.Unix(1e9, 0), make(chan time.Time, 1)
-	ticks <- tick
-	close(ticks)
-	(&traceFile{File: file}).keepRecent(ticks)
-	if info, err := file.Stat(); err != nil || !info.ModTime().Equal(tick) {
-		t.Error(info, err)
-	}
 }
 
 func TestOnlyValuesThatGobWouldKeepMakeAReplyUsed(t *testing.T) {

@@ -36,7 +36,7 @@ fn the_report_names_each_added_line() {
     let report = lab.record(&[]);
     let changes = report.lines().filter_map(|line| line.strip_prefix("  + "));
     let (lines, files): (Vec<_>, Vec<_>) = changes.partition(|line| line.contains(':'));
-    assert_eq!((lines.len(), files.len()), (14, 8), "{report}");
+    assert_eq!((lines.len(), files.len()), (14, 6), "{report}");
     for line in lines {
         let (place, code) = line.split_once(": ").expect("it has a place");
         let (name, number) = place.split_once(':').expect("it has a number");
@@ -193,6 +193,10 @@ fn an_earlier_recorder_is_renewed() {
         );
         lab.write(
             "src/labrpc/glassraft_trace.go",
+            "// This file is part of the recorder of Glassraft.\n",
+        );
+        lab.write(
+            "src/labrpc/glassraft_lock.go",
             "// This file is part of the recorder of Glassraft.\n",
         );
         lab.record(arguments);

@@ -2,7 +2,6 @@
 
 use std::io::Read as _;
 use std::process::{Command, Stdio};
-use std::time::{Duration, SystemTime};
 
 use serde_json::{Value, json};
 
@@ -97,13 +96,7 @@ func TestWaits(t *testing.T) {
     c.nodes[0].Submit(os.Getpid())
 }"#;
 
-fn date_trace(lab: &StandIn, time: SystemTime) {
-    let file = std::fs::File::options().write(true).open(lab.path(TRACE));
-    file.and_then(|it| it.set_modified(time))
-        .expect("the trace can be changed");
-}
-
-/// A run replaces the trace, but runs that overlap are all kept however they end, and so is the next batch.
+/// All runs of one program are kept, however they end and whether or not they overlap, and never mixed with those of another.
 #[test]
 fn parallel_runs_share_a_trace() {
     let lab = StandIn::copy();
@@ -141,20 +134,39 @@ fn parallel_runs_share_a_trace() {
     for mut child in waiting {
         child.wait().unwrap();
     }
-    // The next batch counts as prompt, however long this machine takes to start it.
-    date_trace(&lab, SystemTime::now() + Duration::from_secs(100_000));
     run("Stale").output().unwrap();
     assert_eq!(
         recorded(&lab, "end", "failed"),
-        [true, true, true, false, false, false]
+        [false, true, true, true, false, false, false]
     );
     let (_, result) = diagnose(&lab);
-    assert_eq!(result["tests"].as_array().map(Vec::len), Some(7));
+    assert_eq!(result["tests"].as_array().map(Vec::len), Some(8));
     assert_eq!(result["departures"], json!([]));
 
-    date_trace(&lab, SystemTime::UNIX_EPOCH);
-    run("Repair").output().unwrap();
+    let earlier = lab.read(TRACE);
+    lab.edit(
+        "src/raft/raft.go",
+        "var reply VoteReply",
+        "reply := VoteReply{}",
+    );
+    assert!(go_test_of(&lab, "Repair").contains("old-1-trace.jsonl"));
+    assert_eq!(lab.read("old-1-trace.jsonl"), earlier);
     assert_eq!(recorded(&lab, "begin", "test"), ["TestRepair"]);
+    // `go test` links the program anew each time.
+    go_test_of(&lab, "Stale");
+    assert_eq!(
+        recorded(&lab, "begin", "test"),
+        ["TestRepair", "TestStaleCandidate"]
+    );
+}
+
+/// Records some of the lab's tests, and returns what they have printed.
+fn go_test_of(lab: &StandIn, tests: &str) -> String {
+    let ended = go(lab, Some(TRACE))
+        .args(["-run", tests])
+        .output()
+        .expect("Go is installed");
+    text(&ended.stdout) + &text(&ended.stderr)
 }
 
 /// A vote for a less up-to-date log is found, although the lab's tests pass.

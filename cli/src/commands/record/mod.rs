@@ -23,7 +23,8 @@ Adds a recorder to the test harness of a Raft lab from MIT's course 6.5840 (form
 diagnose' can examine a test. It adds a few files and about twenty lines to the harness, and prints them. Your Raft \
 code stays as it is, and nothing is recorded unless the environment variable RAFT_TRACE names a file.
 
-The harnesses of 2020 to 2026 are supported. A run replaces that file, but runs in parallel share it.";
+The harnesses of 2020 to 2026 are supported. All runs of the same code share that file, and it is moved aside when \
+the code has changed.";
 
 const NOTES: &str = "\
 Afterwards, record a test in the folder of your Raft code:

@@ -18,11 +18,12 @@ const FILES: &[(&str, &str)] = files![
     "glassraft_file.go",
     "glassraft_gob.go",
     "glassraft_hooks.go",
-    "glassraft_lock.go",
-    "glassraft_lock_windows.go",
     "glassraft_processes.go",
     "glassraft_trace.go"
 ];
+
+/// The files that earlier releases have copied into labs, too.
+const FORMER_FILES: [&str; 2] = ["glassraft_lock.go", "glassraft_lock_windows.go"];
 
 /// The beginning of every version of the recorder's files, which tells them from a student's own.
 const HEADER: &[u8] = b"// This file is part of the recorder of Glassraft.";
@@ -63,7 +64,7 @@ pub(super) fn add(changes: &mut Changes, package: &Path) -> anyhow::Result<()> {
         );
         changes.replace(&path, before, Some(text.into()));
     }
-    Ok(())
+    remove_files(changes, package, FORMER_FILES)
 }
 
 /// Plans to remove the files from a package.
@@ -71,7 +72,16 @@ pub(super) fn add(changes: &mut Changes, package: &Path) -> anyhow::Result<()> {
 /// # Errors
 /// One of the files cannot be read.
 pub(super) fn remove(changes: &mut Changes, package: &Path) -> anyhow::Result<()> {
-    for (name, _) in FILES {
+    let names = FILES.iter().map(|(name, _)| *name);
+    remove_files(changes, package, names.chain(FORMER_FILES))
+}
+
+fn remove_files(
+    changes: &mut Changes,
+    package: &Path,
+    names: impl IntoIterator<Item = &'static str>,
+) -> anyhow::Result<()> {
+    for name in names {
         let path = package.join(name);
         let before = changes.read(&path)?.filter(|it| it.starts_with(HEADER));
         changes.replace(&path, before, None);

@@ -133,7 +133,9 @@ impl Verdicts {
         errors.extend(notes::judge(reasoning.note.as_ref(), facts));
         errors.extend(fields::judge(facts));
         self.rules.extend(rules);
-        if let Some(Note::Departure(note) | Note::OfCrate(note)) = &reasoning.note {
+        if let Some(Note::Departure(note) | Note::Addition(note, _) | Note::OfCrate(note)) =
+            &reasoning.note
+        {
             self.notes
                 .extend(messages(&note.text()).into_iter().map(|message| message.id));
         }

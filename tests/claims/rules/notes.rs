@@ -7,6 +7,7 @@ use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind as Kind, ProgressState, SystemKind};
 
 use crate::claims::message::plain;
+use crate::texts::Phrase;
 use crate::words::rules::Note;
 
 use super::facts::Facts;
@@ -237,15 +238,29 @@ pub(super) fn judge(note: Option<&Note>, facts: &Facts<'_>) -> Option<String> {
         _ if misbehaves && facts.is.role().is_some() => {
             return Some("a broken rule is not told".to_owned());
         }
-        Some(Note::Departure(text)) if facts.is_paper() => (ADDITIONS, text.text()),
+        Some(Note::Addition(text, _)) if facts.is_paper() => (ADDITIONS, text.text()),
         None if facts.is_paper() && uses_variant(facts) => {
             return Some("a variant is not told".to_owned());
         }
-        Some(Note::Departure(text)) => (DEPARTURES, text.text()),
+        Some(Note::Departure(text)) if is_in_the_paper(text) => {
+            return Some(format!("the paper describes this itself: {}", text.text()));
+        }
+        Some(Note::Departure(text) | Note::Addition(text, _)) => (DEPARTURES, text.text()),
         Some(Note::OfCrate(text)) => (OF_CRATE, text.text()),
         None => return None,
     };
     judge_line(claims, &text, facts)
+}
+
+/// Whether the paper describes what a note says, in §8, §6, §5.3 or §9.3, so that it must not be called unlike the paper.
+fn is_in_the_paper(note: &Phrase) -> bool {
+    let described = [
+        "no-op entry at once",
+        "recently heard from its leader",
+        "hint",
+        "without waiting for the reply",
+    ];
+    described.iter().any(|words| note.text().contains(words))
 }
 
 pub(super) fn judge_title(title: &str, facts: &Facts<'_>) -> Option<String> {

@@ -479,8 +479,8 @@ note-lease = Ein Knoten, der kürzlich von seinem Leader gehört hat, antwortet 
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = PreVote ist eine Probewahl. Sie verhindert, dass ein Knoten, der nicht gewinnen kann, den Term aller erhöht.
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = Das Paper würde diese Stimme erlauben, weil votedFor noch leer ist.
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = Abbildung 2 würde diese Stimme erlauben, weil votedFor noch leer ist.
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = Die Übernahme des späteren Terms startet den Election-Timer neu, obwohl die Stimme verweigert wird.
@@ -497,8 +497,8 @@ note-no-op = Ein neuer Leader hängt sofort einen No-op-Eintrag an, damit er die
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = Der Leader rückt nextIndex schon beim Senden der Einträge vor, ohne auf die Antwort zu warten.
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = Das Paper senkt nextIndex um eins. Hier kann der Leader dank dem Hinweis des Followers, Index { $index } mit Term { $term }, alle Einträge überspringen, die nicht passen können.
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = Abbildung 2 senkt nextIndex um eins. Hier kann der Leader dank dem Hinweis des Followers, Index { $index } mit Term { $term }, alle Einträge überspringen, die nicht passen können.
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = nextIndex war den Antworten vorausgeeilt und fällt daher auf matchIndex + 1 zurück statt nur um eins.

@@ -479,8 +479,8 @@ note-lease = Un nodo que ha tenido noticias recientes de su líder ni responde n
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = PreVote es una elección de prueba, que evita que un nodo que no puede ganar suba el mandato de todos.
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = El artículo permitiría este voto, porque votedFor aún está vacío.
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = La figura 2 permitiría este voto, porque votedFor aún está vacío.
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = Adoptar el mandato posterior reinicia el temporizador de elección, aunque se niegue el voto.
@@ -497,8 +497,8 @@ note-no-op = Un líder nuevo añade enseguida una entrada no-op para poder confi
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = El líder avanza nextIndex en cuanto envía entradas, sin esperar la respuesta.
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = El artículo baja nextIndex de uno en uno. Aquí, la pista del seguidor (índice { $index }, mandato { $term }) permite al líder saltarse todas las entradas que no pueden coincidir.
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = La figura 2 baja nextIndex de uno en uno. Aquí, la pista del seguidor (índice { $index }, mandato { $term }) permite al líder saltarse todas las entradas que no pueden coincidir.
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = nextIndex se había adelantado a las respuestas, así que retrocede a matchIndex + 1 en vez de bajar en uno.

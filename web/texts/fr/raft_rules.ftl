@@ -479,8 +479,8 @@ note-lease = Un nœud qui a entendu son leader récemment ne répond pas et n’
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = PreVote est une élection à blanc, qui empêche un nœud incapable de gagner de faire monter le mandat de tous.
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = L’article autoriserait ce vote, car votedFor est encore vide.
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = La figure 2 autoriserait ce vote, car votedFor est encore vide.
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = Adopter le mandat ultérieur relance le minuteur d’élection, bien que le vote soit refusé.
@@ -497,8 +497,8 @@ note-no-op = Un nouveau leader ajoute aussitôt une entrée no-op, afin de pouvo
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = Le leader avance nextIndex dès qu’il envoie des entrées, sans attendre la réponse.
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = L’article abaisse nextIndex de un. Ici, l’indication du suiveur, l’index { $index } avec le mandat { $term }, permet au leader de sauter toutes les entrées qui ne peuvent pas concorder.
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = La figure 2 abaisse nextIndex de un. Ici, l’indication du suiveur, l’index { $index } avec le mandat { $term }, permet au leader de sauter toutes les entrées qui ne peuvent pas concorder.
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = nextIndex avait pris de l’avance sur les réponses : il revient donc à matchIndex + 1 au lieu de reculer de un.

@@ -479,8 +479,8 @@ note-lease = 最近リーダーから連絡を受けたノードは、応答せ�
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = PreVoteは試しの選挙で、勝てないノードが全員の任期を上げてしまうのを防ぎます。
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = votedForがまだ空なので、論文ではこの投票が認められます。
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = votedForがまだ空なので、図2ではこの投票が認められます。
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = 投票は拒否しますが、後の任期を採用することで選挙タイマーがリセットされます。
@@ -497,8 +497,8 @@ note-no-op = 新しいリーダーは、以前の任期のエントリをコミ�
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = リーダーは応答を待たず、エントリを送った時点でnextIndexを進めます。
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = 論文ではnextIndexを1ずつ下げます。ここではフォロワーのヒント（インデックス{ $index }、任期{ $term }）により、リーダーは一致しえないエントリをすべて飛ばせます。
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = 図2ではnextIndexを1ずつ下げます。ここではフォロワーのヒント（インデックス{ $index }、任期{ $term }）により、リーダーは一致しえないエントリをすべて飛ばせます。
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = nextIndexが応答より先に進んでいたので、1つ下げるのではなくmatchIndex + 1まで戻します。

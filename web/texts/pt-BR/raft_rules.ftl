@@ -479,8 +479,8 @@ note-lease = Um nó que teve notícias recentes do líder não responde nem adot
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = O PreVote é um ensaio de eleição, que impede um nó incapaz de vencer de aumentar o mandato de todos.
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = O artigo permitiria este voto, pois votedFor ainda está vazio.
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = A Figura 2 permitiria este voto, pois votedFor ainda está vazio.
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = Adotar o mandato posterior reinicia o timer de eleição, embora o voto seja negado.
@@ -497,8 +497,8 @@ note-no-op = Um novo líder anexa logo uma entrada no-op, para poder efetivar as
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = O líder avança nextIndex assim que envia entradas, sem esperar a resposta.
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = O artigo diminui nextIndex de um em um. Aqui, a dica do seguidor (índice { $index }, mandato { $term }) permite ao líder pular todas as entradas que não podem coincidir.
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = A Figura 2 diminui nextIndex de um em um. Aqui, a dica do seguidor (índice { $index }, mandato { $term }) permite ao líder pular todas as entradas que não podem coincidir.
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = O nextIndex tinha se adiantado às respostas, então recua para matchIndex + 1 em vez de diminuir em um.

@@ -479,8 +479,8 @@ note-lease = 最近收到过领导者消息的节点既不回复，也不采用�
 # note-pre-vote = PreVote is a trial election, which keeps a node that cannot win from raising everyone's term.
 note-pre-vote = PreVote 是一次试选举，可以防止无法获胜的节点抬高所有节点的任期。
 
-# note-known-leader = The paper would allow this vote, because votedFor is still empty.
-note-known-leader = 论文会允许投出这一票，因为 votedFor 仍然为空。
+# note-known-leader = Figure 2 would allow this vote, because votedFor is still empty.
+note-known-leader = 图 2 会允许投出这一票，因为 votedFor 仍然为空。
 
 # note-timer-reset = Adopting the later term restarts the election timer, even though the vote is refused.
 note-timer-reset = 尽管拒绝了投票，采用较晚的任期仍会重置选举计时器。
@@ -497,8 +497,8 @@ note-no-op = 新领导者会立即追加一个空操作条目，以便提交较�
 # note-pipelining = The leader advances nextIndex as soon as it sends entries, without waiting for the reply.
 note-pipelining = 领导者一发出条目就推进 nextIndex，不等待回复。
 
-# note-skip = The paper lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
-note-skip = 论文每次把 nextIndex 减 1。这里跟随者给出了提示（索引 { $index }，任期 { $term }），领导者得以跳过所有不可能匹配的条目。
+# note-skip = Figure 2 lowers nextIndex by one. Here the follower's hint, index { $index } with term { $term }, lets the leader skip all entries that cannot match.
+note-skip = 图 2 每次把 nextIndex 减 1。这里跟随者给出了提示（索引 { $index }，任期 { $term }），领导者得以跳过所有不可能匹配的条目。
 
 # note-fall-back = nextIndex had run ahead of the replies, so it falls back to matchIndex + 1 rather than by one.
 note-fall-back = nextIndex 已经跑在回复前面，所以它退回到 matchIndex + 1，而不是只减 1。

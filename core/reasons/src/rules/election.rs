@@ -30,7 +30,7 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Remark
         Rule::Lease
     };
     walk.decide(rule, [format!("leaderId {leader}")]);
-    walk.departs(Remark::NoteLease);
+    walk.adds_from("§6", Remark::NoteLease);
     let node = walk.node;
     let from = packet.from;
     let request = packet.kind;
@@ -66,7 +66,7 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
         Some(Refusal::Follows(leader)) => {
             walk.pass(Rule::OneVote, [unspent]);
             walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
-            walk.departs(Remark::NoteKnownLeader);
+            walk.adds(Remark::NoteKnownLeader);
             return Some(remark!(RefusesLed, refuses, leader, term));
         }
         _ if pre && term > current => {
@@ -246,7 +246,7 @@ fn take_office(walk: &mut Walk<'_>) {
         .first()
         .is_some_and(|entry| configuration_of(entry).is_none())
     {
-        walk.adds(Remark::NoteNoOp);
+        walk.adds_from("§8", Remark::NoteNoOp);
     }
 }
 

@@ -34,7 +34,7 @@ pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
     if reply.packet.reject {
         match reply.reject_hint {
             Some(_) if walk.is_paper() => walk.adds(Remark::PaperNoteConflict),
-            Some(hint) => walk.departs(remark!(NoteHint, index = hint)),
+            Some(hint) => walk.adds_from("§5.3", remark!(NoteHint, index = hint)),
             None => {}
         }
         return Some(reject(walk, packet));

@@ -95,8 +95,8 @@ fn back_up(
     match hint {
         None => {}
         Some(_) if walk.is_paper() => walk.adds(fast_back_up(walk, from, term.into())),
-        Some(_) if was_pipelining && !is_lost => walk.departs(Remark::NoteFallBack),
-        Some(hint) => walk.departs(remark!(NoteSkip, index = hint, term)),
+        Some(_) if was_pipelining && !is_lost => walk.adds(Remark::NoteFallBack),
+        Some(hint) => walk.adds_from("§5.3", remark!(NoteSkip, index = hint, term)),
     }
     let lowered = after.next_index();
     let sentence = if walk.produced(MessageKind::Snapshot).is_some() {
@@ -213,8 +213,8 @@ fn note_pipelining(walk: &mut Walk<'_>) {
             && packet.entries > 0
             && progress.is_some_and(|progress| progress.state() == ProgressState::Replicate)
     });
-    if runs_ahead {
-        walk.departs(Remark::NotePipelining);
+    if runs_ahead && !walk.is_paper() {
+        walk.adds_from("§9.3", Remark::NotePipelining);
     }
 }
 

@@ -42,8 +42,10 @@ pub struct Check {
 /// How a step differs from the paper.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Note<Text = Remark> {
-    /// The system works this way. In the paper's Raft, this is a variant or an addition to Figure 2.
+    /// The system works this way, and the paper does not.
     Departure(Text),
+    /// Figure 2 lacks this, but the paper need not contradict it. The section that describes it follows, if there is one.
+    Addition(Text, Option<&'static str>),
     /// The raft crate works this way, whereas the real system does not.
     OfCrate(Text),
     /// The user has told the node to break a rule.
@@ -60,6 +62,7 @@ impl<Text> Reasoning<Text> {
             sentence: convert(self.sentence),
             note: self.note.map(|note| match note {
                 Note::Departure(text) => Note::Departure(convert(text)),
+                Note::Addition(text, section) => Note::Addition(convert(text), section),
                 Note::OfCrate(text) => Note::OfCrate(convert(text)),
                 Note::Broken(text) => Note::Broken(convert(text)),
             }),
@@ -121,16 +124,21 @@ impl<'a> Walk<'a> {
         self.step.rulings.contains(&ruling)
     }
 
-    /// Notes how the raft crate differs from the paper.
+    /// Notes how the raft crate differs from the paper. A step has room for only one note, so the first stays unless a rule is broken.
     pub(super) fn departs(&mut self, how: Remark) {
         if !self.is_paper() {
-            self.adds(how);
+            self.note.get_or_insert(Note::Departure(how));
         }
     }
 
-    /// Notes a departure from the paper. A step has room for only one note, so the first stays unless a rule is broken.
+    /// Notes what a node does beyond Figure 2.
     pub(super) fn adds(&mut self, what: Remark) {
-        self.note.get_or_insert_with(|| Note::Departure(what));
+        self.note.get_or_insert(Note::Addition(what, None));
+    }
+
+    /// Notes what a node does beyond Figure 2, and the section of the paper that describes it.
+    pub(super) fn adds_from(&mut self, section: &'static str, what: Remark) {
+        self.note.get_or_insert(Note::Addition(what, Some(section)));
     }
 
     pub(super) fn breaks(&mut self, how: Remark) {

@@ -136,7 +136,8 @@ fn reconfigure(walk: &mut Walk<'_>) -> Option<Remark> {
         return None;
     };
     walk.decide(rule, configurations(walk.after));
-    walk.note.take_if(|note| matches!(note, Note::Departure(_)));
+    walk.note
+        .take_if(|note| matches!(note, Note::Departure(_) | Note::Addition(..)));
     walk.departs(Remark::NoteWhenApplied);
     Some(sentence)
 }

@@ -112,9 +112,14 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
             <p {class} data-testid="rule-note"><b>{ label }</b>{ " " }{ phrase_html(text) }</p>
         }
     };
-    let departs = match system {
-        SystemKind::Raft => paper::beyond().to_owned(),
-        _ => raft_rules::differs(system).text(),
+    let comparison = match &reasoning.note {
+        Some(Note::Departure(text)) => Some((raft_rules::differs(system).text(), text)),
+        Some(Note::Addition(text, None)) => Some((paper::beyond().to_owned(), text)),
+        Some(Note::Addition(text, Some(section))) => {
+            Some((format!("{} ({section})", paper::beyond()), text))
+        }
+        Some(Note::OfCrate(text)) => Some((raft_rules::crate_differs().to_owned(), text)),
+        Some(Note::Broken(_)) | None => None,
     };
     html! {
         <>
@@ -124,8 +129,7 @@ fn checks(reasoning: &Reasoning, system: SystemKind, is_open: bool) -> Html {
                 <summary>{ story_lines::other_checks() }</summary>
                 <p class="rules-source">{ deciding.group().source().text() }</p>
                 <ul>{ for rows }</ul>
-                if let Some(Note::Departure(text)) = &reasoning.note { { note("rules-note", &departs, text) } }
-                if let Some(Note::OfCrate(text)) = &reasoning.note { { note("rules-note", raft_rules::crate_differs(), text) } }
+                if let Some((label, text)) = comparison { { note("rules-note", &label, text) } }
             </details>
         </>
     }

@@ -262,3 +262,32 @@ fn help_and_version_are_printed() {
         assert_eq!(output.status.code(), Some(0), "{arguments:?}");
     }
 }
+
+#[test]
+fn a_failed_expectation_fails_its_script_wherever_it_stands() {
+    for (script, status) in [
+        ("expect no leader\necho x", 1),
+        ("expect no leader; echo x", 1),
+        ("expect no leader && echo x\necho y", 1),
+        ("expect no leader | wc -l\necho x", 1),
+        ("expect no leadr\necho x", 1),
+        ("echo $(expect no leader)", 1),
+        ("sh -c 'expect no leader; echo x'", 1),
+        ("expect no leader &\nwait\necho x", 1),
+        ("echo a\nexpect output b\necho x", 1),
+        ("retry 1 expect no leader\necho x", 1),
+        ("expect no leader; false || true", 1),
+        ("expect no leader; retry 1 true", 1),
+        ("expect no leader || true", 0),
+        ("expect no leader && echo x || echo y", 0),
+        ("kill leader\nretry 20 expect leader\necho x", 0),
+        (
+            "kill leader\nretry 20 sh -c 'expect leader; expect leader'",
+            0,
+        ),
+        ("false\nexpect leader", 0),
+    ] {
+        let ended = output(&["exec"], format!("{script}\n").as_bytes());
+        assert_eq!(ended.status.code(), Some(status), "{}", text(&ended.stdout));
+    }
+}

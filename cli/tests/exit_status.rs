@@ -119,14 +119,15 @@ fn the_last_command_of_a_script_decides_unless_a_property_does() {
     for (script, usual, with_strict) in [
         ("", 0, 0),
         ("echo '[exit 1]'\nexpect no leader || true\n", 0, 0),
-        ("expect no leader\nshow\n", 0, 1),
+        ("false\nshow\n", 0, 1),
+        ("expect no leader\nshow\n", 1, 1),
         ("show\nexpect no leader\n", 1, 1),
         ("expect no leader\n\n# The end.\n", 1, 1),
         ("nonsense\n", 1, 1),
         ("echo 'a\n", 1, 1),
         ("etcdctl put k <<END\nv\n", 1, 1),
         (&grants, 3, 3),
-        (&format!("expect no leader\n{grants}"), 3, 1),
+        (&format!("false\n{grants}"), 3, 1),
         (&format!("{grants}expect no leader\n"), 1, 1),
     ] {
         folder.write("script.txt", script);
@@ -148,10 +149,7 @@ fn strict_notices_each_failure_that_the_script_does_not_handle() {
         ("until no leader within 1s &\nsleep 2", 1),
         ("expect no leader || true; echo x", 0),
         ("expect no leader && echo x || echo y; echo z", 0),
-        (
-            "sh -c 'expect no leader; true'; echo $(expect no leader; true)",
-            0,
-        ),
+        ("sh -c 'false; true'; echo $(false; true)", 0),
         ("kill leader; retry 20 etcdctl put k v; echo x", 0),
         ("etcdctl watch k &\nkill %1", 0),
         ("etcdctl lock k &\nsleep 1\nkill %1\nsleep 1", 0),

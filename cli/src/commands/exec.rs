@@ -43,7 +43,7 @@ The commands are the same as in the app's console, and `help' lists them all. Fo
 
 A command that does not end by itself, such as `etcdctl watch', is stopped unless its line ends with `&'.
 
-As in a shell, a failed command does not stop the script. The exit status is 1 if the last command failed or a checked \
+As in a shell, a failed command does not stop the script. The exit status is 1 if the last command or any `expect' failed, or a checked \
 property was violated, otherwise 3 if a property is undecided, and 2 if an option or the file is invalid. With --strict, \
 any failed command gives the status 1, unless you write `|| true' after it.";
 
@@ -176,9 +176,9 @@ pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             break;
         }
     }
-    if let Some(transcript) = console.finish() {
+    if let Some((transcript, exit)) = console.finish_with_status() {
         write!(output, "{transcript}");
-        has_last_failed = !transcript.ends_with("[exit 0]\n");
+        has_last_failed = exit != 0;
     }
     output.flush()?;
     let status = promises::report(console.observer());
@@ -186,6 +186,10 @@ pub(crate) fn exec(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         && let Some(line) = unreadable.as_deref().or(console.first_failure())
     {
         eprintln!("glassraft: the first line that failed is `{line}'");
+        return Ok(Status::Failed.into());
+    }
+    if let Some(line) = console.first_unmet_expectation() {
+        eprintln!("glassraft: the first expectation that failed is in `{line}'");
         return Ok(Status::Failed.into());
     }
     Ok(status.max(Status::Failed.when(has_last_failed)).into())

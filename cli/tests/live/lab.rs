@@ -421,3 +421,10 @@ fn a_cluster_continues_a_saved_run() {
     );
     let _left_behind = std::fs::remove_file(&file);
 }
+
+#[test]
+fn a_failed_expectation_is_not_hidden_by_later_commands() {
+    let live = Live::start(&["--nodes", "1"]);
+    assert_eq!(live.lab("expect no leader\necho x").1, 1);
+    assert_eq!(live.lab("expect no leader || true\necho x").1, 0);
+}

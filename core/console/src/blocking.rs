@@ -31,6 +31,7 @@ pub struct BlockingConsole {
     /// The host in the prompt of the command that is being read.
     host: Option<String>,
     first_failure: Option<String>,
+    first_unmet: Option<String>,
 }
 
 impl BlockingConsole {
@@ -60,6 +61,7 @@ impl BlockingConsole {
             jobs: BTreeMap::new(),
             host: None,
             first_failure: None,
+            first_unmet: None,
         }
     }
 
@@ -113,14 +115,22 @@ impl BlockingConsole {
         self.first_failure.as_deref()
     }
 
-    /// Ends the input. Returns the output of an incomplete command.
-    pub fn finish(&mut self) -> Option<String> {
+    /// The first line in which an `expect` has failed, without a `||` or a `retry` that has handled it.
+    #[must_use]
+    pub fn first_unmet_expectation(&self) -> Option<&str> {
+        self.first_unmet.as_deref()
+    }
+
+    /// Ends the input. Returns the output of an incomplete command, and its exit status.
+    pub fn finish_with_status(&mut self) -> Option<(String, i32)> {
         let commands = self.reader.finish();
-        let output: String = commands
-            .iter()
-            .map(|command| self.execute(command).0)
-            .collect();
-        (!output.is_empty()).then_some(output)
+        let results = commands.iter().map(|command| self.execute(command));
+        results.reduce(|(before, _), (text, exit)| (before + &text, exit))
+    }
+
+    /// Like [`Self::finish_with_status`], but returns only the output.
+    pub fn finish(&mut self) -> Option<String> {
+        self.finish_with_status().map(|(text, _)| text)
     }
 
     fn execute(&mut self, command: &TextCommand) -> (String, i32) {
@@ -142,8 +152,11 @@ impl BlockingConsole {
             self.wait_for(id, &mut text)
         };
         self.append_job_output(&mut text);
+        let line = command.text.lines().next().unwrap_or_default();
+        if !is_job && self.console.has_unmet_expectation(id) {
+            self.first_unmet.get_or_insert_with(|| line.to_owned());
+        }
         if exit != 0 || self.console.has_failed(id) {
-            let line = command.text.lines().next().unwrap_or_default();
             self.first_failure.get_or_insert_with(|| line.to_owned());
         }
         text.push_str(&format!("[exit {exit}]\n"));
@@ -189,6 +202,9 @@ impl BlockingConsole {
             *returned = entry.output.len();
             if console.has_failed(*id) {
                 self.first_failure.get_or_insert_with(|| entry.line.clone());
+            }
+            if !entry.is_running() && console.has_unmet_expectation(*id) {
+                self.first_unmet.get_or_insert_with(|| entry.line.clone());
             }
             entry.is_running()
         });

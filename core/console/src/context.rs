@@ -16,6 +16,7 @@ use super::entries::{Entries, EntryId};
 use super::failed_endpoints::FailedEndpoints;
 use super::shell::signal::Signal;
 use super::shell::variables::Variables;
+use super::unmet::UnmetMark;
 
 /// How many commands may run inside each other: `sudo sh -c 'etcdctl lock a …'`.
 pub(crate) const MAX_NESTED: u32 = 32;
@@ -27,6 +28,10 @@ pub(crate) enum Request {
     Continue,
     /// A command has failed before a `;`, so the status of the line will not show it.
     NoteFailure,
+    /// An `expect` has failed.
+    NoteUnmet,
+    /// The failures of `expect` since this mark have been handled.
+    Forgive(UnmetMark),
     /// A note from the console itself, which no pipe receives.
     Print(Vec<OutputLine>),
     Clear,

@@ -11,6 +11,8 @@ use glassraft_base::stdio::{
 };
 use glassraft_base::{NodeId, invariant};
 
+use crate::unmet::Unmet;
+
 /// The maximum number of entries that are kept. The oldest finished entry is dropped first.
 pub(super) const MAX_ENTRIES: usize = 200;
 
@@ -133,6 +135,7 @@ pub(crate) struct Entries {
     /// How many jobs were started so far.
     jobs: u32,
     limits: OutputLimits,
+    pub(crate) unmet: Unmet,
 }
 
 impl Entries {
@@ -215,6 +218,17 @@ impl Entries {
         };
         self.failed.retain(is_kept);
         self.failed.insert(id);
+    }
+
+    /// Notes that an `expect` of an entry has failed.
+    pub(crate) fn note_unmet(&mut self, id: EntryId) {
+        let entries = &self.entries;
+        self.unmet.retain(|known| {
+            entries
+                .binary_search_by_key(&known, |entry| entry.id.0)
+                .is_ok()
+        });
+        self.unmet.add(id.0);
     }
 
     pub(crate) fn has_failed(&self, id: EntryId) -> bool {

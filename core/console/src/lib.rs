@@ -33,6 +33,7 @@ mod shell;
 mod terminal;
 #[cfg(test)]
 mod tests;
+mod unmet;
 mod unsimulated_lines;
 mod wait_limit;
 

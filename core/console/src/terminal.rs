@@ -257,6 +257,8 @@ impl Console {
             match request {
                 Request::Continue => {}
                 Request::NoteFailure => self.state.entries.note_failure(id),
+                Request::NoteUnmet => self.state.entries.note_unmet(id),
+                Request::Forgive(since) => self.state.entries.unmet.forgive(id.0, since),
                 Request::Print(lines) => self.state.entries.print(id, lines),
                 Request::Clear => self.state.entries.clear(None),
                 Request::Signal(targets, signal) => {
@@ -510,6 +512,12 @@ impl Console {
     #[must_use]
     pub fn has_failed(&self, id: EntryId) -> bool {
         self.state.entries.has_failed(id)
+    }
+
+    /// Whether an `expect` anywhere in an entry's line has failed, without a `||` or a `retry` that has handled it.
+    #[must_use]
+    pub fn has_unmet_expectation(&self, id: EntryId) -> bool {
+        self.state.entries.unmet.has(id.0)
     }
 
     /// The lines typed before, oldest first, without adjacent duplicates.

@@ -28,6 +28,8 @@ impl LineResult {
 /// The commands of a caller, which run one after the other.
 pub(super) struct Lines {
     pub(super) running: EntryId,
+    /// Whether an `expect` has failed, so that the commands fail whatever follows it.
+    has_unmet_expectation: bool,
     /// The background jobs that the commands have started, each with the number of its lines that were added to the output.
     jobs: BTreeMap<EntryId, usize>,
     /// The commands that have not started yet, each with the node of its prompt, if it has one.
@@ -43,6 +45,7 @@ impl Lines {
     ) -> Self {
         Self {
             running: EntryId(u64::MAX),
+            has_unmet_expectation: false,
             jobs: BTreeMap::new(),
             waiting,
             result: LineResult::default(),
@@ -62,7 +65,14 @@ impl Lines {
         }
         // As in a shell, a job that goes on has the status 0.
         let exit = ended.and_then(|entry| entry.exit);
-        self.result.add("", exit.unwrap_or(0));
+        let is_unmet = |id: &EntryId| {
+            console.entry(*id).is_some_and(|entry| entry.exit.is_some())
+                && console.has_unmet_expectation(*id)
+        };
+        self.has_unmet_expectation |= self.jobs.keys().chain([&self.running]).any(is_unmet);
+        let failure = exit.filter(|status| *status != 0);
+        self.result
+            .add("", failure.unwrap_or(self.has_unmet_expectation.into()));
         self.result.has_failed |= console.has_failed(self.running);
         for (job, added) in &mut self.jobs {
             let output = console.entry(*job).map_or(&[][..], |entry| &entry.output);

@@ -178,8 +178,15 @@ impl Database {
     /// Whether the file ends with a SHA-256 that does not match it. A program that opens a snapshot as a database changes it.
     #[must_use]
     pub fn is_changed(&self) -> bool {
-        let (pages, hash) = self.file.split_at(self.file.len() - HASH_BYTES);
-        self.has_hash() && Sha256::digest(pages)[..] != *hash
+        self.differing_hashes().is_some()
+    }
+
+    /// The SHA-256 at the end of the file and that of its content, if the file [is changed](Self::is_changed).
+    #[must_use]
+    pub fn differing_hashes(&self) -> Option<[Vec<u8>; 2]> {
+        let (pages, stored) = self.file.split_at(self.file.len() - HASH_BYTES);
+        let computed = self.has_hash().then(|| Sha256::digest(pages).to_vec())?;
+        (computed != stored).then(|| [stored.to_vec(), computed])
     }
 
     /// Whether etcd finds a hash at the end of the file (`etcdutl/snapshot/v3_snapshot.go`, `hasChecksum`).

@@ -4,12 +4,11 @@ use bytes::Bytes;
 
 use crate::context::{CommandContext, Started};
 use crate::entries::ConsoleEntry;
-use crate::machines::{Fact, Machines};
+use crate::machines::{Backup, Fact, Machines};
 use crate::shell::sleep::Sleep;
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, MAX_SNAPSHOT_BYTES, RestoreConfig};
 use glassraft_base::stdio::{CommandOutput, StdStream};
-use glassraft_catalog::Catalog;
 use glassraft_run::Run;
 use glassraft_world::{Action, ActionError};
 
@@ -204,8 +203,14 @@ fn restore(
     let saved = Machines::of(context)
         .read(file)
         .ok_or_else(|| LabError::failed(format!("{file}: No such file or directory")))?;
-    let catalog = Catalog::from_snapshot(&saved)
+    let Backup { catalog, refusal } = Backup::read(&saved)
         .ok_or_else(|| LabError::failed(format!("{file} is not a snapshot, or is damaged")))?;
+    if refusal.is_some() {
+        let advice = "restore it with `etcdutl snapshot restore --skip-hash-check'";
+        return Err(LabError::failed(format!(
+            "{file} lacks the hash of a snapshot; {advice}"
+        )));
+    }
     let snapshot = Bytes::from(catalog.encode());
     if snapshot.len() > MAX_SNAPSHOT_BYTES {
         let message = format!("{file} has more than {MAX_SNAPSHOT_BYTES} bytes of data");

@@ -41,7 +41,7 @@ use glassraft_run::{Frame, Run};
 use glassraft_world::orders::RuleChange;
 use glassraft_world::{Action, SystemKind};
 
-use super::context::{CommandContext, Started};
+use super::context::{CommandContext, Request, Started};
 use super::shell::{lexer, words};
 
 use arguments::{Arguments, LabError};
@@ -88,10 +88,18 @@ pub(crate) fn start(
     words: &[String],
 ) -> Option<Result<Started, CommandOutput>> {
     let parsed = parse(context.run, context.observer, name, words)?;
-    Some(match parsed {
+    let started = match parsed {
         Ok(command) => execute::execute(context, name, command),
         Err(error) => Err(error.into_output(name)),
-    })
+    };
+    // An `expect` that cannot be read has checked nothing, so it counts as failed, too.
+    if name == "expect"
+        && let Ok(Started::Ended(output)) | Err(output) = &started
+        && output.exit != 0
+    {
+        context.requests.push(Request::NoteUnmet);
+    }
+    Some(started)
 }
 
 /// The actions of a line that was typed in a form of the app. They are not applied yet, and may

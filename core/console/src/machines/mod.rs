@@ -9,6 +9,7 @@
 //! - `path.rs`, `directories.rs` and `tree.rs`: paths, data directories, and everything that a path can name.
 
 mod address;
+mod backup;
 mod directories;
 mod members;
 mod memo_key;
@@ -18,6 +19,7 @@ mod state;
 mod tree;
 
 pub(crate) use address::Address;
+pub(crate) use backup::Backup;
 pub(crate) use directories::Directory;
 pub(crate) use members::{client_urls, presented};
 pub(crate) use memo_key::Fact;

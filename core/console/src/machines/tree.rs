@@ -10,6 +10,7 @@ use bytes::Bytes;
 use glassraft_base::NodeId;
 use glassraft_world::MAX_NODES;
 
+use super::backup;
 use super::directories::USUAL;
 use super::memo_key::{Fact, Key};
 use super::path::{self, below};
@@ -187,10 +188,11 @@ impl Machines<'_> {
             .items(member)
             .into_iter()
             .find(|it| it.is_data() && it.path == member)?;
-        match self.directory(item.node, member) {
-            Some(directory) => self.data(&directory.data),
-            None => Some(self.catalog_of(item.node)?.encode().into()),
-        }
+        let catalog = match self.directory(item.node, member) {
+            Some(directory) => self.data(&directory.data)?,
+            None => self.catalog_of(item.node)?.encode().into(),
+        };
+        Some(backup::database(&catalog))
     }
 
     /// Whether a path lies inside the folder `member` of a data directory, which can only change as a whole.

@@ -6,6 +6,7 @@ use glassraft_base::stdio::{CommandOutput, MAX_LINE_BYTES, OutputLine, StdStream
 use glassraft_run::NodeState;
 
 use crate::context::{CommandContext, Process, Request, Started};
+use crate::unmet::UnmetMark;
 
 use super::error::{NOT_FOUND, ShellError, not_simulated};
 use super::expand::{Unexpanded, expand};
@@ -55,6 +56,8 @@ pub(super) struct List {
     commands_have_run: bool,
     /// Whether the list is a typed line, and not the script of `sh -c` or a substitution, whose caller sees only its last status.
     is_typed_line: bool,
+    /// Where the present chain of `&&` and `||` has begun.
+    chain_start: UnmetMark,
 }
 
 impl List {
@@ -69,6 +72,7 @@ impl List {
             status: 0,
             commands_have_run: false,
             is_typed_line: false,
+            chain_start: UnmetMark::default(),
         }
     }
 
@@ -94,6 +98,12 @@ impl List {
         let Some(next) = self.commands.front() else {
             return Box::new(CommandOutput::silent(self.status));
         };
+        match next.runs {
+            _ if !self.outputs.is_empty() => {}
+            Runs::Always => self.chain_start = context.entries.unmet.mark(),
+            Runs::AfterFailure => context.requests.push(Request::Forgive(self.chain_start)),
+            Runs::AfterSuccess => {}
+        }
         if !context.is_prompt_chosen && !context.is_in_container {
             // As on a line of its own, `kill n1; etcdctl get a` asks a node that runs.
             let running = context
@@ -113,6 +123,7 @@ impl List {
             }
             Err(Unexpanded::Failed(output)) => Started::Ended(output),
             Ok(command) if checks_earlier_line(&command) && self.commands_have_run => {
+                context.requests.push(Request::NoteUnmet);
                 let what = "checking a command of the same line";
                 Started::Ended(not_simulated(
                     "expect",

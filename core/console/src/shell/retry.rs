@@ -1,8 +1,9 @@
 //! `retry`: runs a command again until it succeeds.
 
-use crate::context::{CommandContext, Process, Started};
+use crate::context::{CommandContext, Process, Request, Started};
 use crate::etcdctl::BAD_CONNECTION;
 use crate::notation::parse_gnu_time_us;
+use crate::unmet::UnmetMark;
 use glassraft_base::stdio::{CommandOutput, Failure, OutputLine, StdStream};
 use glassraft_base::{Change, Micros};
 
@@ -35,6 +36,8 @@ pub(super) struct Retry {
     running: Option<Box<dyn Process>>,
     advances_time: bool,
     next_at: Micros,
+    /// The failures of `expect` since this mark are taken back before the next try.
+    started: UnmetMark,
     ends_at: Micros,
 }
 
@@ -62,6 +65,7 @@ impl Retry {
             running: None,
             advances_time: false,
             next_at: now,
+            started: context.entries.unmet.mark(),
             ends_at: now.saturating_add(us),
         };
         match start(context, command, depth) {
@@ -120,6 +124,7 @@ impl Process for Retry {
             let is_wrong = WRONG.contains(&output.exit) && !may_connect_later
                 || reports(Failure::UnknownCommand);
             if !is_wrong && now < self.ends_at {
+                context.requests.push(Request::Forgive(self.started));
                 self.running = None;
                 self.next_at = now + PAUSE_US;
                 return None;

@@ -8,7 +8,7 @@ use crate::etcdctl::command_line::{ParsedCommand, bad_args};
 use crate::etcdctl::exit::ERROR;
 use crate::etcdctl::print::{Printer, SnapshotStatus};
 use crate::etcdctl::program::{Program, ProgramResult};
-use crate::machines::{Directory, Kind, Machines, note, path};
+use crate::machines::{Backup, Directory, Kind, Machines, note, path};
 use glassraft_base::NodeId;
 use glassraft_base::stdio::CommandOutput;
 use glassraft_catalog::Catalog;
@@ -54,8 +54,8 @@ fn read_catalog(file: &str, client: &mut Client<'_>) -> ControlFlow<i32, (i64, C
         return client.fail(format!("stat {file}: no such file or directory"), ERROR);
     };
     let size_bytes = i64::try_from(bytes.len()).unwrap_or(i64::MAX);
-    match Catalog::from_snapshot(&bytes) {
-        Some(catalog) => Continue((size_bytes, catalog)),
+    match Backup::read(&bytes) {
+        Some(backup) => Continue((size_bytes, backup.catalog)),
         None => client.fail("invalid database", ERROR),
     }
 }
@@ -102,6 +102,7 @@ pub(crate) fn restore(command: &ParsedCommand<'_>) -> ProgramResult {
     Ok(Box::new(Restore {
         file: file.to_owned(),
         bump,
+        skips_hash_check: command.flags.is_set("skip-hash-check"),
         directory: match command.flags.text("data-dir") {
             "" => format!("{}.etcd", bootstrap.name),
             directory => directory.to_owned(),
@@ -116,6 +117,7 @@ struct Restore {
     file: String,
     /// How much to increase the latest revision. If it is not 0, all revisions up to the new one are compacted.
     bump: i64,
+    skips_hash_check: bool,
     /// The data directory that is created.
     directory: String,
     bootstrap: Bootstrap,
@@ -135,6 +137,7 @@ impl Restore {
         let Self {
             file,
             bump,
+            skips_hash_check,
             directory,
             bootstrap,
         } = self;
@@ -167,8 +170,13 @@ impl Restore {
         let saved = machines
             .read(file)
             .ok_or_else(|| format!("open {file}: no such file or directory"))?;
-        let mut catalog =
-            Catalog::from_snapshot(&saved).ok_or_else(|| "invalid database".to_owned())?;
+        let Backup {
+            mut catalog,
+            refusal,
+        } = Backup::read(&saved).ok_or_else(|| "invalid database".to_owned())?;
+        if let Some(error) = refusal.filter(|_| !skips_hash_check) {
+            return Err(error);
+        }
         if *bump > 0 {
             let bumped = catalog.bump_revision(*bump);
             bumped.map_err(|error| error.to_string())?;

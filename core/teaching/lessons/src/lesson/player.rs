@@ -415,7 +415,8 @@ impl LessonPlayer {
                 )),
             };
         }
-        if entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND) {
+        let is_accepted = entry.exit == Some(0) || is_client && entry.exit != Some(NOT_FOUND);
+        if is_accepted && !self.console.has_unmet_expectation(id) {
             return Ok(());
         }
         if self.mistake.is_none() {

@@ -11,8 +11,6 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/tests.yml
-    with:
-      usual: true
 
   package:
     strategy:
@@ -33,7 +31,10 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/setup-python@v6
+      - if: runner.os == 'Linux'
+        uses: ./.github/actions/python
+      - if: runner.os != 'Linux'
+        uses: actions/setup-python@v6
         with:
           python-version: "3.15"
       - run: cargo xtask package

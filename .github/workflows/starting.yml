@@ -45,7 +45,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: rustup toolchain install
-      - run: cargo install --locked trunk@0.21.14
+      - run: cargo install --locked trunk
       - run: trunk build
       # The hook in Trunk.toml adds all of these but the first.
       - run: ls dist/glassraft-web-*.wasm dist/documents_bg-*.wasm dist/search-en-*.json dist/texts-de-*.json dist/manual/index.html
+      - run: cargo xtask smoke

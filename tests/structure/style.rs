@@ -21,7 +21,7 @@ pub(super) fn costly_selectors(sources: &Sources) -> Vec<String> {
         .collect()
 }
 
-/// The properties that Safari 17.5 or Chrome 123 knows only with `-webkit-`.
+/// The properties that Safari 17.6 or Chrome 123 knows only with `-webkit-`.
 const PREFIXED: [&str; 4] = [
     "backdrop-filter:",
     "box-decoration-break:",

@@ -226,5 +226,5 @@ const startApp = async () => {
 if (CSS.supports("color", "light-dark(white, black)")) {
   startApp().catch(fail);
 } else {
-  showProblem("This browser is too old for Glassraft, which needs at least Safari or iOS 17.5, Firefox 121, or Chrome or Edge 123.");
+  showProblem("This browser is too old for Glassraft, which needs at least Safari or iOS 17.6, Firefox 126, or Chrome or Edge 123.");
 }

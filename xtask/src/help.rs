@@ -16,6 +16,7 @@ Builds, tests and measures Glassraft. The commands are:
   book [--repository URL]
                          Build only the manual into dist/manual/, and check its links. Those
                          to source files lead to URL, or by default to copies in the manual.
+  smoke                  Open the app in dist/ below a sub-path, and crash its leader.
   package                Build the downloads into target/package/: an archive with the
                          program, a wheel for pip, an archive with the static app, and
                          glassraft.html.
@@ -23,8 +24,9 @@ Builds, tests and measures Glassraft. The commands are:
                          Run the given steps, or else those that need nothing but Rust:
                          fmt clippy native
                          --all   Run the remaining steps as well:
-                                 eslint stylelint go interop conformance clients
-                                 clippy-wasm doc library build book wasm browser soak
+                                 eslint stylelint go actionlint interop conformance
+                                 clients clippy-wasm doc library build book smoke wasm
+                                 browser soak
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample, use the
                                  published build of the app, and add the browser's sweeps,

@@ -22,6 +22,7 @@ mod screenshots;
 mod serve;
 mod setup;
 mod sizes;
+mod smoke;
 mod soak;
 mod test;
 mod ui;
@@ -64,6 +65,7 @@ fn dispatch(mut args: Parser) -> Result<()> {
         "setup" => setup::chore(args),
         "build" => build::chore(args),
         "book" => book::chore(args),
+        "smoke" => smoke::chore(args),
         "package" => package::chore(args),
         "serve" => serve::chore(args),
         "test" => test::chore(args),

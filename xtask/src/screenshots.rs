@@ -12,7 +12,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 /// The longest wait for a leader. An election takes a few seconds at normal speed.
-const LEADER_LIMIT: Duration = Duration::from_secs(30);
+pub(crate) const LEADER_LIMIT: Duration = Duration::from_secs(30);
 
 /// JavaScript that is true when the app shows a leader, or has played several systems.
 pub(crate) const HAS_LEADER: &str = "\

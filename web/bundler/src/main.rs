@@ -1,6 +1,6 @@
 //! Makes the app's folder from its compiled module and the files that `index.html` names.
 //!
-//! `index.html` and `Trunk.toml` describe the app for [trunk](https://trunkrs.dev), too, so `trunk serve`
+//! `index.html` and `Trunk.toml` describe the app for [trunk](https://trunk-rs.github.io/trunk), too, so `trunk serve`
 //! makes an app that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
 
 mod bindings;

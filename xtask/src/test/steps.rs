@@ -6,7 +6,7 @@ use crate::setup::Tool::{
 };
 use crate::setup::{self, Tools};
 use crate::soak::Soak;
-use crate::{book, build, clients, conformance, page, programs, rustdoc, wasm};
+use crate::{book, build, clients, conformance, page, programs, rustdoc, smoke, wasm};
 use anyhow::{Context, Result, ensure};
 use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Driver, SHARED_DRIVER};
@@ -79,7 +79,7 @@ pub(super) static BASIC: [Step; 3] = [
 ];
 
 /// The steps that `--all` adds. Those that mostly wait come early, so that the app is compiled meanwhile.
-pub(super) static FURTHER: [Step; 14] = [
+pub(super) static FURTHER: [Step; 16] = [
     Step {
         name: "eslint",
         what: "the linter for JavaScript",
@@ -97,6 +97,12 @@ pub(super) static FURTHER: [Step; 14] = [
         what: "gofmt, go vet and the tests of the recorder and its stand-in lab",
         tools: &[Go],
         run: go,
+    },
+    Step {
+        name: "actionlint",
+        what: "the linter for the workflows",
+        tools: &[Go],
+        run: actionlint,
     },
     Step {
         name: "interop",
@@ -150,6 +156,14 @@ pub(super) static FURTHER: [Step; 14] = [
         run: |_| book::build(None),
     },
     Step {
+        name: "smoke",
+        what: "the check in a browser that publishing waits for",
+        tools: &[WasmTarget, Chromium],
+        run: |input| {
+            smoke::crash_the_leader(&input.tools, &page::build_for_tests(input.cases.purpose())?)
+        },
+    },
+    Step {
         name: "wasm",
         what: "wasm tests in the browser",
         tools: &[WasmTarget, Chromium, WasmRunner],
@@ -198,6 +212,9 @@ pub(super) fn wasm_tests(purpose: Purpose) -> Vec<&'static str> {
 
 /// The modules that the step `go` checks.
 const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
+
+/// The linter for the workflows, which Go compiles once and then keeps.
+const ACTIONLINT: &str = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
 
 /// The variable that tells the harness how many tests to run at once.
 const THREADS: &str = "RUST_TEST_THREADS";
@@ -254,6 +271,13 @@ fn go(input: &Input<'_>) -> Result<()> {
         }
     }
     Ok(())
+}
+
+fn actionlint(input: &Input<'_>) -> Result<()> {
+    let mut go = command("go");
+    input.tools.on_path(&mut go).args(["run", ACTIONLINT]);
+    // Otherwise the result would depend on which other linters the machine has.
+    check(go.args(["-shellcheck=", "-pyflakes="]))
 }
 
 fn clippy(targets: &str) -> Result<Command> {

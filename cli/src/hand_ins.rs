@@ -7,7 +7,7 @@ use anyhow::{Context as _, Error, anyhow};
 use clap::{Arg, ArgMatches};
 use glassraft_assignments::homework::{Content, Document, Export, Overrides, Roster};
 use glassraft_documents as documents;
-use glassraft_documents::{MAX_ARCHIVE_BYTES, Opener};
+use glassraft_documents::{Decoding, MAX_ARCHIVE_BYTES, Opener};
 
 use crate::arguments::{number, option, value};
 use crate::input;
@@ -15,14 +15,35 @@ use crate::input;
 /// The options with which a teacher corrects the reader's guesses.
 pub(crate) fn arguments() -> Vec<Arg> {
     vec![
-        option("heading-row", "LINE").value_parser(number::<usize>)
+        option("heading-row", "LINE")
+            .value_parser(number::<usize>)
             .help("Take the table's headings from this line, or use 0 if it has none."),
-        option("name-columns", "LIST")
-            .help("Take the names from these columns: headings, letters or numbers, separated by commas."),
+        option("name-columns", "LIST").help(
+            "Take the names from these columns: headings, letters or numbers, separated by commas.",
+        ),
         option("link-columns", "LIST").help("Look for links only in these columns."),
-        option("encoding", "NAME")
-            .help("Read text that is not Unicode in this encoding, such as windows-1252, gbk or shift_jis."),
+        encoding_option(),
     ]
+}
+
+/// What follows the note that an encoding was guessed.
+pub(crate) const ENCODING_ADVICE: &str =
+    "If a name is garbled, choose another encoding, as in --encoding cp852 or --encoding gbk.";
+
+pub(crate) fn encoding_option() -> Arg {
+    option("encoding", "NAME").help(
+        "Read texts and file names that are not Unicode in this encoding, such as windows-1252, cp850, gbk or shift_jis.",
+    )
+}
+
+/// The encoding that the user has chosen, or else the region that helps to guess it.
+///
+/// # Errors
+/// The encoding is unknown.
+pub(crate) fn decoding(matches: &ArgMatches) -> anyhow::Result<Decoding> {
+    let chosen: Option<String> = value(matches, "encoding");
+    Decoding::new(chosen.as_deref(), sys_locale::get_locale().as_deref())
+        .map_err(|reason| anyhow!("--encoding: {reason}"))
 }
 
 /// Reads the students from files and folders, or from standard input for `-`.
@@ -30,7 +51,7 @@ pub(crate) fn arguments() -> Vec<Arg> {
 /// # Errors
 /// A path does not exist, an option does not fit the input, or the input contains no links or exceeds a limit.
 pub(crate) fn read(paths: &[String], matches: &ArgMatches) -> anyhow::Result<Roster> {
-    let mut opener = opener(matches)?;
+    let mut opener = Opener::new(decoding(matches)?);
     for (path, name) in paths.iter().zip(short_names(paths)?) {
         if path == "-" {
             let (label, bytes) = input::read_bytes(path.as_ref(), MAX_ARCHIVE_BYTES)?;
@@ -55,17 +76,12 @@ pub(crate) fn read(paths: &[String], matches: &ArgMatches) -> anyhow::Result<Ros
     Roster::from_documents(&opened, &overrides).map_err(|reason| anyhow!("{source}: {reason}"))
 }
 
-fn opener(matches: &ArgMatches) -> anyhow::Result<Opener> {
-    let encoding: Option<String> = value(matches, "encoding");
-    Opener::new(encoding.as_deref()).map_err(|reason| anyhow!("--encoding: {reason}"))
-}
-
 /// Reads a gradebook that a learning platform has exported.
 ///
 /// # Errors
 /// The file cannot be read, or is no gradebook.
 pub(crate) fn read_export(path: &str, matches: &ArgMatches) -> anyhow::Result<Export> {
-    let mut opener = opener(matches)?;
+    let mut opener = Opener::new(decoding(matches)?);
     let bytes = read_file(Path::new(path)).map_err(Error::msg)?;
     opener.add("", Ok(&bytes)).map_err(Error::msg)?;
     let opened: Vec<Document> = opener.finish().into_iter().map(for_core).collect();
@@ -163,6 +179,6 @@ fn for_core(opened: documents::Document) -> Document {
         documents::Content::Unreadable(reason) => Content::Unreadable(reason),
     };
     let mut document = Document::new(opened.path, content);
-    document.guessed_encoding = opened.guessed_encoding.map(str::to_owned);
+    document.guessed_encoding = opened.guessed_encoding;
     document
 }

@@ -1,12 +1,12 @@
 //! The files in which a class hands in its work: archives, workbooks, folders and legacy encodings.
 
 use std::fs;
-use std::io::{Cursor, Write as _};
+use std::io::{Cursor, Seek as _, Write as _};
 
 use glassraft_documents::{Content, Opener};
 
 use crate::archive::zip;
-use crate::process::{output, text};
+use crate::process::{glassraft, output, text};
 
 const LINK: &[u8] = b"https://example.org/#task=two-crashes";
 
@@ -22,8 +22,115 @@ fn patched(mut bytes: Vec<u8>, mark: &[u8], offset: usize, new: &[u8]) -> Vec<u8
 
 /// Everything that checking these bytes prints.
 fn check(bytes: &[u8], options: &[&str]) -> String {
-    let ended = output(&[&["task", "check", "-", "--csv"], options].concat(), bytes);
+    check_in("C", bytes, options)
+}
+
+/// Like [`check`], for a user with this locale.
+fn check_in(locale: &str, bytes: &[u8], options: &[&str]) -> String {
+    let mut input = tempfile::tempfile().expect("there is a place for it");
+    input
+        .write_all(bytes)
+        .and_then(|()| input.rewind())
+        .expect("it can be written");
+    let mut command = glassraft(&[&["task", "check", "-", "--csv"], options].concat());
+    command.env_remove("LANGUAGE").env("LC_ALL", locale);
+    let ended = command.stdin(input).output().expect("it starts");
     text(&ended.stdout) + &text(&ended.stderr)
+}
+
+/// An archive with a link from each of these students, whose names are not marked as UTF-8.
+fn unmarked_archive(names: &[&[u8]], extension: &str) -> Vec<u8> {
+    let blank = |(letter, name): (char, &&[u8])| letter.to_string().repeat(name.len());
+    let blanks = Vec::from_iter(('Q'..).zip(names).map(blank));
+    let paths = Vec::from_iter(blanks.iter().map(|name| format!("{name}.{extension}")));
+    let packed = zip(&Vec::from_iter(
+        paths.iter().map(|path| (path.as_str(), LINK)),
+    ));
+    let put_in =
+        |bytes, (blank, name): (&String, &&[u8])| patched(bytes, blank.as_bytes(), 0, name);
+    blanks.iter().zip(names).fold(packed, put_in)
+}
+
+const WANG: &[u8] = b"\xcd\xf5\xd0\xa1\xc3\xf7";
+/// These bytes of GBK are also valid UTF-8.
+const XIE: &[u8] = b"\xd0\xbb\xce\xb0";
+
+#[test]
+fn the_names_in_an_archive_share_one_encoding() {
+    let polish: &[u8] = b"\x9dukasz Wr\xa2bel";
+    for (names, options, expected) in [
+        (&[WANG, XIE][..], &["--encoding", "gbk"][..], "谢伟"),
+        (&[WANG, XIE], &["--encoding", "cp936"], "王小明"),
+        (&[XIE, b"Ada Lind"], &["--encoding", "gbk"], "谢伟"),
+        (&[b"Jo\xc6o Sim\xe4es", b"Ada Lind"], &[], "João Simões"),
+        (
+            &[polish, b"Ada Lind"],
+            &["--encoding", "cp852"],
+            "Łukasz Wróbel",
+        ),
+        (
+            &[polish, b"Ada Lind"],
+            &["--encoding", "852"],
+            "Łukasz Wróbel",
+        ),
+        (&[polish, b"Ada Lind"], &[], "choose another encoding"),
+        (
+            &["Zoë Lind".as_bytes(), b"Ada Lind"],
+            &["--encoding", "cp850"],
+            "Zoë Lind",
+        ),
+    ] {
+        let printed = check(&unmarked_archive(names, "txt"), options);
+        assert!(printed.contains(expected), "{expected}: {printed}");
+    }
+}
+
+/// Other systems do not take the locale from the environment.
+#[cfg(target_os = "linux")]
+#[test]
+fn the_region_helps_to_guess_an_encoding() {
+    let french = [
+        b"Name,Link\r\nH\xe9l\xe8ne Roux,",
+        LINK,
+        b"\r\nLo\xefc Petit,\r\n",
+    ]
+    .concat();
+    for (locale, bytes, expected) in [
+        ("fr_FR.UTF-8", french, "Hélène Roux"),
+        ("zh_CN.UTF-8", unmarked_archive(&[WANG, XIE], "txt"), "谢伟"),
+        (
+            "ja_JP.UTF-8",
+            unmarked_archive(&[b"\x8eR\x93c\x91\xbe\x98Y", b"Ada Lind"], "txt"),
+            "山田太郎",
+        ),
+    ] {
+        let printed = check_in(locale, &bytes, &[]);
+        assert!(printed.contains(expected), "{expected}: {printed}");
+    }
+}
+
+#[test]
+fn grade_reads_the_names_in_an_archive_as_the_check_does() {
+    let folder = tempfile::tempdir().unwrap();
+    let class = folder.path().join("class.zip").display().to_string();
+    fs::write(&class, unmarked_archive(&[WANG, XIE], "sh")).unwrap();
+    let grade = |options: &[&str]| {
+        let ended = output(
+            &[&["grade", &class, "--exercises", "1"], options].concat(),
+            b"",
+        );
+        text(&ended.stdout) + &text(&ended.stderr)
+    };
+    let guessed = grade(&[]);
+    assert!(
+        guessed.contains("not Unicode") && guessed.contains("--encoding"),
+        "{guessed}"
+    );
+    let chosen = grade(&["--encoding", "gbk"]);
+    assert!(
+        chosen.contains("王小明") && chosen.contains("谢伟") && !chosen.contains("not Unicode"),
+        "{chosen}"
+    );
 }
 
 fn last_content(bytes: &[u8]) -> Content {
@@ -71,7 +178,7 @@ fn names_keep_their_letters_in_tables_and_archives() {
     ] {
         let assumed = check(&archive(bytes), &[]);
         assert!(
-            assumed.contains("not Unicode, so they were read as IBM437"),
+            assumed.contains("not Unicode, so they were read as cp850"),
             "{assumed}"
         );
         assert!(check(&archive(bytes), &["--encoding", encoding]).contains(name));
@@ -296,7 +403,8 @@ fn a_gradebook_is_filled_in_its_own_encoding_and_never_overwritten() {
         for (options, expected) in [
             (&[][..], "--gradebook-column: D (Lab (7))"),
             (&["--output", &path], "also an input"),
-            (&["--gradebook-column", "Lab"], "1 of 1"),
+            (&["--gradebook-column", "Lab"], "use --out-of POINTS"),
+            (&["--gradebook-column", "Lab", "--out-of", "1"], "1 of 1"),
             (&["--gradebook-column", "Lab"], "exists already"),
         ] {
             let printed = check(
@@ -323,14 +431,19 @@ fn scaling_and_zeros_are_offered_and_applied() {
     let [export, filled] =
         ["export.csv", "filled.csv"].map(|name| folder.path().join(name).display().to_string());
     for (maximum, options, marks, expected) in [
-        ("", &[][..], ["1", ""], "use --out-of POINTS"),
-        ("0", &[], ["1", ""], "out of 0, but perfect work earns 1"),
-        ("20", &[], ["20", ""], "add --zero-missing"),
-        ("20", &["--out-of", "5"], ["5", ""], "use --out-of 20"),
+        ("", &[][..], None, "use --out-of POINTS"),
+        ("0", &[], None, "use --out-of POINTS"),
+        ("20", &[], Some(["20", ""]), "add --zero-missing"),
+        (
+            "20",
+            &["--out-of", "5"],
+            Some(["5", ""]),
+            "out of 20, but perfect work earns 5",
+        ),
         (
             "",
             &["--out-of", "100", "--zero-missing"],
-            ["100", "0"],
+            Some(["100", "0"]),
             "are out of 100",
         ),
     ] {
@@ -345,6 +458,6 @@ fn scaling_and_zeros_are_offered_and_applied() {
             &[&["--gradebook", &export, "--output", &filled], options].concat(),
         );
         assert!(printed.contains(expected), "{printed}");
-        assert_eq!(fs::read_to_string(&filled).unwrap(), table(marks));
+        assert_eq!(fs::read_to_string(&filled).ok(), marks.map(table));
     }
 }

@@ -92,3 +92,20 @@ fn invalid_input_is_explained() {
         assert!(error.contains(message), "{line}: {error}");
     }
 }
+
+/// Nobody can print the key of a sheet without the seed that its teacher was told.
+#[test]
+fn a_sheet_has_a_secret_seed_which_its_key_needs() {
+    let first = output(&["practice", "--key", "without"], b"");
+    let (sheet, report) = (text(&first.stdout), text(&first.stderr));
+    let mut numbers = report.split(|sign: char| !sign.is_ascii_digit());
+    let seed = numbers.find(|it| !it.is_empty()).expect(&report);
+    assert!(!sheet.contains(seed), "{sheet}");
+    assert_eq!(printed(&format!("--seed {seed} --key without")), sheet);
+    assert_ne!(printed("--key without"), sheet);
+    for format in ["text", "json"] {
+        let key = output(&["practice", "--key", "only", "--format", format], b"");
+        assert_eq!((key.status.code(), key.stdout.len()), (Some(2), 0));
+        assert!(text(&key.stderr).contains("--seed"));
+    }
+}

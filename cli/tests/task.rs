@@ -62,15 +62,18 @@ fn task_tries_a_solution() {
 fn task_check_reports_on_a_class() {
     let solved = handed_in("transfer n5");
     let open = handed_in("transfer n4");
-    let class = format!("student 1 {solved}\nstudent 2 {open}\nstudent 3 {solved}\n");
+    let own = handed_in("run 7ms; transfer n5");
+    let class =
+        format!("student 1 {own}\nstudent 2 {open}\nstudent 3 {solved}\nstudent 4 {solved}\n");
     let report = "\
-Task: A crown for n5 (a-crown-for-n5, named by 3 of 3 links)
+Task: A crown for n5 (a-crown-for-n5, named by 4 of 4 links)
 
-  1  student 1  solved  1 action    transfer leadership to n5; the same run as the model solution, to the microsecond
+  1  student 1  solved  1 action    transfer leadership to n5
   2  student 2  open    1 action    missing: n5 leads (n4 is the leader)
-  3  student 3  copy                the same run as line 1, to the microsecond
+  3  student 3  copy    1 action    solved: transfer leadership to n5; the same run as the model solution, to the microsecond; the same run as line 4, to the microsecond
+  4  student 4  copy    1 action    solved: transfer leadership to n5; the same run as the model solution, to the microsecond; the same run as line 3, to the microsecond
 
-3 lines: 1 solved, 1 open, 1 copy, 0 errors
+4 lines: 1 solved, 1 open, 2 copies, 0 errors
 Number of actions in the solutions:
   1  █ 1
 ";

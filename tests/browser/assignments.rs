@@ -164,9 +164,14 @@ fn fill_gradebook(page: &Page) -> Result<()> {
         )
     };
     choose_file(page, "gradebook-file", &table(","))?;
+    page.wait_for_text("gradebook", "does not say how many points")?;
+    ensure!(page.count("save-gradebook")? == 0);
+    type_into(page, "gradebook-out-of", "4")?;
     ensure!(download(page, "save-gradebook")? == table(",3"));
     page.wait_for_text("gradebook", "for you to decide")?;
     page.choose("gradebook-column", 1)?;
+    page.wait_for_text("gradebook", "the column Lab (7) is out of")?;
+    type_into(page, "gradebook-out-of", "4")?;
     page.wait_for_text("gradebook", "Lab (7): 1 of 2")?;
     ensure!(download(page, "save-gradebook")? == table("3,"));
 
@@ -176,13 +181,12 @@ fn fill_gradebook(page: &Page) -> Result<()> {
         )
     };
     choose_file(page, "gradebook-file", &with_maximum("", ""))?;
-    page.wait_for_text("gradebook-warning", "out of 60")?;
-    click(page, "gradebook-scale")?;
+    page.wait_for_text("gradebook", "out of 60")?;
     click(page, "gradebook-zeros")?;
     page.wait_for_text("gradebook", "given 0")?;
     ensure!(page.count("gradebook-warning")? == 0);
     ensure!(download(page, "save-gradebook")? == with_maximum("45", "0"));
-    // The offer to scale comes back with the first key, which must not take the focus from the field.
+    // The warning comes with the first key, which must not take the focus from the field.
     type_into(page, "gradebook-out-of", "12,5")?;
     page.wait_for_text("gradebook-warning", "12.5")?;
     Ok(())

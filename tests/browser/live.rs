@@ -128,7 +128,10 @@ fn every_page_shows_the_same_cluster() -> Result<()> {
             other.wait_for_key("/shelf/4", &[second.id], 0)?;
             other.open_console()?;
             let commands = other.text("console-output")?.unwrap_or_default();
-            ensure!(commands.contains("put /shelf/4"), "the console: {commands}");
+            ensure!(
+                !commands.contains("put /shelf/4"),
+                "the console: {commands}"
+            );
             wait_until_confirmed(other)?;
             // What it does stays in the page.
             other.click(&format!("node-{}", second.id))?;

@@ -204,7 +204,7 @@ fn a_teacher_checks_the_links_of_a_class() -> Result<()> {
         let open = address.as_str().context("a link")?;
         let table = format!("Name;Link\none;{link}\ntwo;{open}\nthree;{link}\nfour;{cut}\n");
         let found = verdicts(page, &table)?;
-        ensure!(found == ["Solved", "Open", "Copy", "Error"], "{found:?}");
+        ensure!(found == ["Copy", "Open", "Copy", "Error"], "{found:?}");
         page.check_accessibility()
     })
 }

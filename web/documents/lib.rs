@@ -4,19 +4,21 @@
 
 pub mod trace;
 
-use glassraft_documents::Opener;
+use glassraft_documents::{Decoding, Opener};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// An [`Opener`] for JavaScript.
 #[wasm_bindgen]
 pub struct Files(Opener);
 
-/// See [`Opener::new`].
+/// See [`Decoding::new`].
 #[wasm_bindgen]
-pub fn begin(encoding: Option<String>) -> Result<Files, String> {
-    encoding
-        .map_or_else(|| Opener::new(None), |label| Opener::new(Some(&label)))
-        .map(Files)
+pub fn begin(encoding: Option<String>, locale: &str) -> Result<Files, String> {
+    let decoding = encoding.map_or_else(
+        || Decoding::new(None, Some(locale)),
+        |label| Decoding::new(Some(&label), Some(locale)),
+    )?;
+    Ok(Files(Opener::new(decoding)))
 }
 
 #[wasm_bindgen]

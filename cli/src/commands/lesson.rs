@@ -17,7 +17,7 @@ use crate::arguments::{self, option, repeatable, subcommand, switch, value, valu
 use crate::built_in::Names;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{End, Failure, Processes, ProgramPlayer, from_anywhere, no_lesson};
+use crate::programs::{End, Failure, Processes, ProgramCommand, ProgramPlayer, no_lesson};
 use crate::status::Status;
 use crate::{input, lecture_file, list_option};
 
@@ -178,7 +178,7 @@ fn play_programs(
     output: &mut Output,
 ) -> anyhow::Result<ExitCode> {
     let typed = command;
-    let command = from_anywhere(command)?;
+    let command = ProgramCommand::typed(command)?;
     let interrupted = interrupt::flag()?;
     let mut worst = Status::Success;
     for file in files {

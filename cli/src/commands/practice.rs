@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 use clap::{Arg, ArgMatches, Command};
 use glassraft_base::Wording;
 use glassraft_practice::{
@@ -15,6 +15,7 @@ use crate::arguments::{
 };
 use crate::list_option::{self, Item};
 use crate::output;
+use crate::token::random_seed;
 
 const DESCRIPTION: &str = "\
 Prints a sheet of questions on Raft, in any number of variants and with an answer key. The questions are about \
@@ -61,7 +62,7 @@ pub(crate) fn command() -> Command {
         .override_usage("glassraft practice [OPTIONS] [ID…]")
         .args([
             repeatable(Arg::new("id").value_name("ID")).help("The id of a question, such as vote1-48213."),
-            option("seed", "N").value_parser(seed).help("Generate the sheet from this seed. The default is 1."),
+            option("seed", "N").value_parser(seed).help("Generate the sheet from this seed. By default, a random one is drawn and reported on standard error."),
             repeatable(option("kinds", "KINDS"))
                 .value_parser(suggesting(kind_names(), kinds))
                 .help("Let these kinds of questions take turns; separate them with commas. The default is all but membership, snapshot and timing."),
@@ -145,11 +146,23 @@ pub(crate) fn practice(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 }
 
 fn sheet(matches: &ArgMatches, shown: Shown, format: Format) -> anyhow::Result<String> {
+    let given: Option<u64> = value(matches, "seed");
+    ensure!(
+        given.is_some() || shown.question,
+        "--key only needs the --seed of its sheet, which was reported when the sheet was printed"
+    );
+    let seed = given.map_or_else(random_seed, Ok)?;
     let sheet = Sheet::new(
-        value(matches, "seed").unwrap_or(1),
+        seed,
         &values::<Vec<Kind>>(matches, "kinds").concat(),
         value(matches, "questions").unwrap_or(6),
     )?;
+    if given.is_none() {
+        eprintln!(
+            "glassraft: The seed of this sheet is {seed}. Keep it secret. To print the key, repeat the command with \
+             `--seed {seed} --key only'."
+        );
+    }
     let numbers = 1..=value(matches, "variants").unwrap_or(1);
     let all = numbers.map(|number| sheet.variant(number));
     Ok(match format {

@@ -230,11 +230,11 @@ const EXAMS: &[Topic] = &[
             ),
             (
                 "Print a sheet in four variants",
-                "glassraft practice --seed 7 --variants 4 --key without > sheets.txt",
+                "glassraft practice --variants 4 --key without > sheets.txt",
             ),
             (
                 "Print its answer key",
-                "glassraft practice --seed 7 --variants 4 --key only > key.txt",
+                "glassraft practice --seed 482913570264 --variants 4 --key only > key.txt",
             ),
             (
                 "Turn a question into a class vote",

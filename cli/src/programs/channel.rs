@@ -2,9 +2,12 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::{env, io};
 
 use glassraft_base::NodeId;
 use glassraft_maelstrom::line::MessageLine;
+
+use super::command_line::from_anywhere;
 
 /// What a process has done.
 #[derive(Debug)]
@@ -46,10 +49,24 @@ pub(crate) type Listener = Arc<dyn Fn(Heard) -> bool + Send + Sync>;
 /// How the program of each node is started.
 #[derive(Clone, Debug)]
 pub(crate) struct ProgramCommand {
-    /// The command line, for a shell.
+    /// The command line, for a shell in any folder.
     pub(crate) line: String,
-    /// The working directory; `None` for that of this process.
-    pub(crate) folder: Option<PathBuf>,
+    /// Where Java and Python look for classes and modules, which they would otherwise expect in their empty working directory.
+    pub(crate) home: PathBuf,
     /// Whether the programs know their nodes as n0, n1 ….
     pub(crate) counts_from_zero: bool,
+}
+
+impl ProgramCommand {
+    /// A command line that the user has typed in the current directory.
+    ///
+    /// # Errors
+    /// That directory is gone.
+    pub(crate) fn typed(line: &str) -> io::Result<Self> {
+        Ok(Self {
+            line: from_anywhere(line)?,
+            home: env::current_dir()?,
+            counts_from_zero: false,
+        })
+    }
 }

@@ -18,6 +18,7 @@ mod trials;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 
@@ -29,9 +30,10 @@ use glassraft_run::soak::FaultPlan;
 use glassraft_run::{NodeState, Run};
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
+use tempfile::TempDir;
 
 pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
-pub(crate) use command_line::{from_anywhere, no_lesson, quoted, word};
+pub(crate) use command_line::{no_lesson, quoted, word};
 pub(crate) use failure::Failure;
 pub(crate) use player::{End, ProgramPlayer};
 pub(crate) use process::Processes;
@@ -55,6 +57,8 @@ pub(crate) struct Programs {
     broken: Option<(Promise, FaultPlan)>,
     /// Why a process could not be started.
     start_error: Option<io::Error>,
+    /// The working directory of the programs, which is deleted after they have ended.
+    folder: TempDir,
 }
 
 impl Drop for Programs {
@@ -64,14 +68,18 @@ impl Drop for Programs {
 }
 
 impl Programs {
-    /// The programs of a run that begins now.
+    /// The programs of a run that begins now, in an empty folder.
+    ///
+    /// # Errors
+    /// That folder cannot be created.
     pub(crate) fn new(
         command: ProgramCommand,
         setup: &Setup,
         listener: Listener,
         processes: Processes,
-    ) -> Self {
-        Self {
+    ) -> io::Result<Self> {
+        Ok(Self {
+            folder: tempfile::Builder::new().prefix("glassraft-").tempdir()?,
             command,
             listener,
             processes,
@@ -82,7 +90,7 @@ impl Programs {
             heard: 0,
             broken: None,
             start_error: None,
-        }
+        })
     }
 
     /// Each node that is running, with the number of its process.
@@ -91,6 +99,11 @@ impl Programs {
             .iter()
             .map(|(node, (number, _))| (*node, *number))
             .collect()
+    }
+
+    /// The working directory of the programs.
+    pub(crate) fn folder(&self) -> &Path {
+        self.folder.path()
     }
 
     /// Ends all processes.
@@ -236,7 +249,9 @@ impl Programs {
     }
 
     fn start(&mut self, node: NodeId) -> io::Result<()> {
-        let started = self.processes.start(&self.command, node, &self.listener)?;
+        let started =
+            self.processes
+                .start(&self.command, self.folder.path(), node, &self.listener)?;
         self.running.insert(node, started);
         Ok(())
     }

@@ -11,7 +11,6 @@ use glassraft_lessons::lesson::{Lesson, LessonError, LessonPlayer};
 use glassraft_run::NodeState;
 use glassraft_world::promises::{Evidence, Verdict};
 use glassraft_world::{Action, ActionError, EventId, LinkChange, Setup};
-use tempfile::TempDir;
 
 use super::load::Load;
 use super::symptoms::Symptoms;
@@ -65,8 +64,6 @@ pub(crate) struct ProgramPlayer {
     pub(super) refusal: Option<ActionError>,
     /// How many events of the run have been passed on to the programs.
     told: u64,
-    /// The temporary folder of the programs, which is deleted only after they have ended.
-    _folder: TempDir,
 }
 
 impl ProgramPlayer {
@@ -74,12 +71,14 @@ impl ProgramPlayer {
     ///
     /// # Errors
     /// The lesson's settings are impossible, or there can be no folder.
-    pub(crate) fn new(lesson: Lesson, command: &str, processes: Processes) -> anyhow::Result<Self> {
-        let folder = tempfile::Builder::new().prefix("glassraft-").tempdir()?;
+    pub(crate) fn new(
+        lesson: Lesson,
+        command: &ProgramCommand,
+        processes: Processes,
+    ) -> anyhow::Result<Self> {
         let command = ProgramCommand {
-            line: command.to_owned(),
-            folder: Some(folder.path().to_owned()),
             counts_from_zero: lesson.counts_from_zero,
+            ..command.clone()
         };
         let (sender, heard) = sync_channel(MAX_WAITING);
         let listener = Arc::new(move |message| sender.send(message).is_ok());
@@ -88,7 +87,7 @@ impl ProgramPlayer {
         Ok(Self {
             unanswered: nodes.map(|node| node.node).collect(),
             never_started: 0,
-            programs: Programs::new(command, player.run().setup(), listener, processes),
+            programs: Programs::new(command, player.run().setup(), listener, processes)?,
             player,
             began_at: None,
             wrong_start: None,
@@ -100,7 +99,6 @@ impl ProgramPlayer {
             started: Instant::now(),
             ended: None,
             told: 0,
-            _folder: folder,
         })
     }
 

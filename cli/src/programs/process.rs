@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::env;
 use std::fs;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -173,21 +173,19 @@ impl Processes {
         }
     }
 
-    /// Starts the process of a node. Returns its number, and where its input goes.
+    /// Starts the process of a node in a folder. Returns its number, and where its input goes.
     pub(super) fn start(
         &self,
         command: &ProgramCommand,
+        folder: &Path,
         node: NodeId,
         listener: &Listener,
     ) -> io::Result<(u64, SyncSender<Arc<str>>)> {
         let mut process = shell(&command.line);
-        if let Some(folder) = &command.folder {
-            process.current_dir(folder);
-            // Java and Python look for classes and modules in the folder in which they start.
-            for name in ["CLASSPATH", "PYTHONPATH"] {
-                if env::var_os(name).is_none() {
-                    process.env(name, env::current_dir()?);
-                }
+        process.current_dir(folder);
+        for name in ["CLASSPATH", "PYTHONPATH"] {
+            if env::var_os(name).is_none() {
+                process.env(name, &command.home);
             }
         }
         process.stdin(Stdio::piped());

@@ -16,7 +16,7 @@ use glassraft_run::soak::{FaultPlan, PlannedFault};
 use glassraft_world::SystemKind;
 use glassraft_world::promises::Verdict;
 
-use super::command_line::from_anywhere;
+use super::channel::ProgramCommand;
 use super::{Failure, Processes, ProgramPlayer};
 
 /// How many clusters run at once by default. The programs mostly wait, so this may exceed the number of processors.
@@ -27,7 +27,7 @@ pub(crate) const TRIES: u64 = 4;
 
 /// Starts clusters with a program.
 pub(crate) struct Trials {
-    command: String,
+    command: ProgramCommand,
     jobs: usize,
     processes: Processes,
     interrupted: Arc<AtomicBool>,
@@ -72,7 +72,7 @@ impl Trials {
         interrupted: Arc<AtomicBool>,
     ) -> io::Result<Self> {
         Ok(Self {
-            command: from_anywhere(command)?,
+            command: ProgramCommand::typed(command)?,
             jobs: jobs.unwrap_or(DEFAULT_JOBS),
             processes,
             interrupted,

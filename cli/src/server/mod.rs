@@ -7,4 +7,4 @@ mod local;
 
 pub(crate) use connections::{accept, accept_with};
 pub(crate) use cross_origin::{foreign, is_foreign};
-pub(crate) use local::{run, start};
+pub(crate) use local::{run, start, start_with_token};

@@ -40,7 +40,9 @@ pub(super) fn provide(word: &str, folder: &StandIn) {
         ]),
         "late/Bo Miller.txt" => work(folder, "Bo Miller").into(),
         "by-mail.txt" => format!("Cy Young {}\n", work(folder, "Cy Young")).into(),
-        "export.csv" => "Student,ID,Section,Week 3 (7)\n\"Brandt, Ada\",4101,A,\n".into(),
+        "export.csv" => {
+            "Student,ID,Section,Week 3 (7)\nPoints Possible,,,8\n\"Brandt, Ada\",4101,A,\n".into()
+        }
         "class.csv" => format!("name,link\n{STUDENT},{}\n", link()).into(),
         "responses.xlsx" => workbook(&[["Name", "Link"], [STUDENT, &link()]]),
         _ => return,

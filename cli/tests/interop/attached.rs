@@ -207,8 +207,7 @@ pub(super) fn told(
 ) -> (ClusterReport, Catalogs) {
     let mut last = Default::default();
     wait_until(what, || {
-        let (mut socket, _) = tungstenite::connect(live.address("/live").replace("http", "ws"))
-            .expect("the process answers");
+        let (mut socket, _) = tungstenite::connect(live.stream()).expect("the process answers");
         let message = socket
             .read()
             .expect("a message")

@@ -118,8 +118,7 @@ fn a_member_that_forgets_its_token_never_looks_silent() {
         "--command-timeout=30s",
         "--dial-timeout=30s",
     ]);
-    let (mut socket, _) = tungstenite::connect(live.address("/live").replace("http", "ws"))
-        .expect("the process answers");
+    let (mut socket, _) = tungstenite::connect(live.stream()).expect("the process answers");
     // Setting a password revokes the user's tokens.
     live.act("etcdctl user passwd root --interactive=false <<'E'\npw\nE");
     live.act("etcdctl put a b");

@@ -33,6 +33,8 @@ fn grade_folder(folder: &Path, options: &str, more: &[&str]) -> Grades {
             "grades.json",
             "--junit",
             "grades.xml",
+            "--seed",
+            "1",
         ],
         &words[..],
         more,
@@ -572,4 +574,35 @@ fn grade_finds_each_students_program_in_an_archive() {
             "{name}: {printed}"
         );
     }
+}
+
+/// Each exercise finds an empty working directory, and beside its program no other submission.
+#[test]
+fn a_program_runs_alone_in_an_empty_folder_with_a_secret_seed() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let spy = r#"here=$(dirname "$0")
+echo "$(ls) |" $(ls "$here") "|" $(ls "$here/.." | grep -e ann -e bob) >> "$SEEN"
+"#;
+    write(folder.path(), "ann.sh", spy);
+    write(folder.path(), "bob/main.sh", spy);
+    let seen = folder.path().join("seen.txt");
+    let seeds = [(); 2].map(|()| {
+        let mut grade = glassraft(&["grade", "class", "--exercises", "1", "--format", "json"]);
+        let ended = grade
+            .current_dir(folder.path())
+            .env("SEEN", &seen)
+            .output()
+            .expect("it starts");
+        let report: Value = serde_json::from_slice(&ended.stdout).expect("it is JSON");
+        let seed = report["seed"].to_string();
+        assert!(text(&ended.stderr).contains(&format!("--seed {seed}")));
+        seed
+    });
+    assert_ne!(seeds[0], seeds[1]);
+    let lines = fs::read_to_string(seen).expect("the programs have run");
+    let distinct = std::collections::BTreeSet::from_iter(lines.lines());
+    assert_eq!(
+        Vec::from_iter(distinct),
+        [" | ann.sh |", " | main.sh | bob"]
+    );
 }

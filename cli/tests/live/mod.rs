@@ -6,3 +6,4 @@ mod lab;
 mod limits;
 mod options;
 pub mod process;
+mod secrets;

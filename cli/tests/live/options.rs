@@ -123,3 +123,23 @@ fn an_invalid_value_is_named_with_its_option() {
         assert!(output.contains(expected), "{options:?}: {output}");
     }
 }
+
+#[cfg(unix)]
+#[test]
+fn a_program_starts_in_an_empty_folder_of_its_own() {
+    let folder = tempfile::tempdir().expect("there is a place for it");
+    let seen = folder.path().join("seen");
+    let line = format!(
+        "echo \"found: $(ls)\" > '{0}.new'; touch left; mv '{0}.new' '{0}'; cat",
+        seen.display()
+    );
+    for _ in 0..2 {
+        let _live = Live::start_process(&["--nodes", "1", "--program", &line]);
+        super::process::wait_until("the program has run", || seen.exists());
+        assert_eq!(
+            std::fs::read_to_string(&seen).expect("it is there"),
+            "found: \n"
+        );
+        std::fs::remove_file(&seen).expect("it is there");
+    }
+}

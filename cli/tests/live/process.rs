@@ -118,7 +118,14 @@ impl Live {
 
     /// The address of a path beside the app.
     pub fn address(&self, path: &str) -> String {
-        format!("{}{path}", self.process.watch.trim_end_matches('/'))
+        let (app, _) = self.process.act.split_once("/?").expect("there is a token");
+        format!("{app}{path}")
+    }
+
+    /// The address of the stream from which the app learns of the cluster, for a tab with the token.
+    pub fn stream(&self) -> String {
+        let with_token = self.process.act.replace("/?", "/live?");
+        with_token.replacen("http", "ws", 1)
     }
 }
 

@@ -2,12 +2,16 @@
 
 use std::io::{Cursor, Read as _};
 
-use encoding_rs::Encoding;
 use zip::ZipArchive;
 use zip::result::ZipError;
 
+use crate::encoding::Decoding;
+
 /// The largest archive, both packed and unpacked: 256 MiB.
 pub const MAX_ARCHIVE_BYTES: usize = 256 << 20;
+
+/// The flag with which an archive marks a name as UTF-8 (PKWARE's `APPNOTE.TXT`, appendix D).
+const UTF8_FLAG: u16 = 1 << 11;
 
 /// The maximum number of files and folders.
 pub const MAX_FILES: usize = 50_000;
@@ -24,13 +28,19 @@ pub struct Budget {
     files: usize,
 }
 
+/// What an archive contains.
+#[derive(Debug)]
+pub struct Unpacked {
+    pub entries: Vec<Entry>,
+    /// The encoding of the names, if it had to be guessed.
+    pub guessed_encoding: Option<String>,
+}
+
 /// A file or folder in an archive.
 #[derive(Debug)]
 pub struct Entry {
     /// A relative path without `..`, separated by `/`. That of a folder ends with `/`.
     pub path: String,
-    /// Whether the name is not UTF-8, and no other encoding was chosen for it.
-    pub has_guessed_name: bool,
     /// The bytes, or why they cannot be unpacked.
     pub content: Result<Vec<u8>, String>,
 }
@@ -50,16 +60,11 @@ pub fn is_clutter(name: &str) -> bool {
         .contains(&name)
 }
 
-/// Unpacks an archive. The encoding applies to names that are not UTF-8, and is IBM437 if it is missing, as the
-/// format specifies.
+/// Unpacks an archive.
 ///
 /// # Errors
 /// The archive is damaged, or its directory shows that it exceeds a limit. Nothing has been unpacked then.
-pub fn unpack(
-    bytes: &[u8],
-    encoding: Option<&'static Encoding>,
-    budget: &mut Budget,
-) -> Result<Vec<Entry>, String> {
+pub fn unpack(bytes: &[u8], decoding: &Decoding, budget: &mut Budget) -> Result<Unpacked, String> {
     let damaged = |error: ZipError| format!("it is damaged or incomplete ({error})");
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     if budget.files + archive.len() > MAX_FILES {
@@ -72,12 +77,9 @@ pub fn unpack(
     for index in 0..archive.len() {
         let file = archive.by_index_raw(index).map_err(damaged)?;
         size = size.saturating_add(usize::try_from(file.size()).unwrap_or(usize::MAX));
-        let is_legacy = str::from_utf8(file.name_raw()).is_err();
-        let name = match encoding {
-            Some(chosen) if is_legacy => chosen.decode(file.name_raw()).0,
-            _ => file.name().map_err(damaged)?,
-        };
-        names.push((relative(&name), is_legacy && encoding.is_none()));
+        // The library sets this flag, too, if it has taken the name from an extra field.
+        let is_marked = file.flags().as_u16() & UTF8_FLAG != 0;
+        names.push((file.name_raw().to_vec(), is_marked));
     }
     if size > MAX_ARCHIVE_BYTES {
         return Err(format!(
@@ -93,9 +95,15 @@ pub fn unpack(
     }
     budget.bytes += size;
     budget.files += names.len();
-    let entry = |(index, (path, has_guessed_name))| Entry {
-        path,
-        has_guessed_name,
+    let unmarked = names.iter().filter(|(_, is_marked)| !is_marked);
+    let all_unmarked = Vec::from_iter(unmarked.map(|(name, _)| &name[..])).join(&b'/');
+    let (charset, is_guess) = decoding.of_names(&all_unmarked);
+    let entry = |(index, (name, is_marked)): (usize, (Vec<u8>, bool))| Entry {
+        path: relative(&if is_marked {
+            String::from_utf8_lossy(&name).into_owned()
+        } else {
+            charset.decode(&name)
+        }),
         content: content(&mut archive, index),
     };
     let mut entries: Vec<Entry> = names
@@ -105,7 +113,10 @@ pub fn unpack(
         .filter(|it| !it.path.is_empty())
         .collect();
     entries.sort_by(|one, other| one.path.split('/').cmp(other.path.split('/')));
-    Ok(entries)
+    Ok(Unpacked {
+        entries,
+        guessed_encoding: is_guess.then(|| charset.to_string()),
+    })
 }
 
 fn content(archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {

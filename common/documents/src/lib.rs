@@ -10,7 +10,8 @@ mod opener;
 mod word;
 mod workbook;
 
-pub use archive::{Budget, Entry, MAX_ARCHIVE_BYTES, MAX_FILES, is_clutter, unpack};
+pub use archive::{Budget, Entry, MAX_ARCHIVE_BYTES, MAX_FILES, Unpacked, is_clutter, unpack};
+pub use encoding::Decoding;
 pub use opener::{Content, Document, Opener};
 
 // Ties the compiled crate to this clone, as `.cargo/config.toml` explains.

@@ -61,7 +61,8 @@ pub use frame::{
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{
     Allowance, KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memos,
-    ProgramUpdate, RaftStep, RaftStepTracker, RaftTrigger, Receipt, RecordedAction, Recording, Run,
-    RunLimit, SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind, StepMatcher,
+    PasswordFilter, ProgramUpdate, RaftStep, RaftStepTracker, RaftTrigger, Receipt, RecordedAction,
+    Recording, Run, RunLimit, SEARCH_LIMIT_US, Search, SearchProgress, SeekError, StepBy, StepKind,
+    StepMatcher, filter_password,
 };
 pub use text::{EventField, TraceHash, event_fields};

@@ -1,8 +1,11 @@
 //! Filling the gradebooks that learning platforms export. All names are made up.
 
-use glassraft_assignments::homework::{Content, Document, Export, Marking, Policy, Results};
+use glassraft_assignments::homework::{
+    Content, Document, Export, Marking, Overrides, Policy, Results, Roster, ScaleError,
+};
+use glassraft_assignments::{Assignment, Gradebook, Points};
 
-use super::platforms::marked;
+use super::platforms::{WEEK, marked, with_links};
 use super::{address, attempt, source, task};
 
 const CANVAS: &str = "Student,ID,SIS Login ID,Section,Week 2 (880),Week 3 (881),Week 30 (882),Current Score\n\
@@ -13,10 +16,14 @@ fn export(text: &str) -> Export {
     Export::read(text.into(), &[opened]).unwrap_or_else(|reason| panic!("{reason}: {text}"))
 }
 
-/// Fills a gradebook in which `{old>new}` stands for each cell that has to change. Returns the notes.
+/// Fills a gradebook in which `{old>new}` stands for each cell that has to change, with the assignment's own points. Returns the notes.
 #[track_caller]
 fn fill(results: &Results, text: &str) -> String {
-    fill_by(Policy::default(), results, text)
+    let policy = Policy {
+        out_of: results.out_of,
+        zero_missing: false,
+    };
+    fill_by(policy, results, text)
 }
 
 /// Like [`fill`], under a policy. A warning is the last line of the notes.
@@ -98,7 +105,7 @@ fn the_teacher_learns_of_every_mark_that_is_not_simply_entered() {
         "Bo Miller (EX)",
         "replaced: Ada Brandt (1.00)",
         "unchanged: Eli Stone",
-        "not scaled.",
+        "out of 100, but perfect work earns 2.5.",
     ];
     assert_eq!(notes.lines().count(), endings.len(), "{notes}");
     assert!(
@@ -129,7 +136,7 @@ fn a_column_is_not_guessed() {
         )
         .unwrap_err();
     assert_eq!(
-        refusal.to_string(),
+        refusal.wording().to_string(),
         "The column Current Score does not take points."
     );
 }
@@ -184,58 +191,62 @@ fn two_students() -> Results {
 }
 
 #[test]
-fn a_maximum_that_differs_or_is_unknown_gets_a_warning_until_the_marks_are_scaled() {
+fn marks_are_scaled_to_the_maximum_and_never_entered_without_one() {
     let results = two_students();
-    let scaled = "out of 100 instead of 2.5.";
-    let policy = Policy {
+    let chosen = Policy {
         out_of: Some(10_000),
         zero_missing: false,
     };
-    for (heading, before, after) in [
-        ("Assignment: Week 3 (Real)", "no maximum", scaled),
-        ("Week 3", "no maximum", scaled),
-        ("Week 3 (881)", "no maximum", scaled),
-        (
-            "Assignment: Week 3 (Percentage)",
-            "percentages",
-            "as points.",
-        ),
-        ("Aufgabe: Week 3 (Prozentwert)", "percentages", "as points."),
+    let scaled = "out of 100 instead of 2.5.";
+    for (heading, marks, after_choice) in [
+        ("Assignment: Week 3 (Real)", None, scaled),
+        ("Week 3", None, scaled),
+        ("Week 3 (881)", None, scaled),
+        ("Assignment: Week 3 (Percentage)", None, scaled),
+        ("Aufgabe: Week 3 (Prozentwert)", None, scaled),
         (
             "Week 3 [Total Pts: 100 Score] |881",
-            "is out of 100,",
+            Some(["100", "60"]),
             scaled,
         ),
         (
             "Week 3 [Puntos totales: 100 Puntuación] |881",
-            "is out of 100,",
+            Some(["100", "60"]),
             scaled,
         ),
-        ("Week 3 [Total Pts: 10] |881", "is out of 10,", "earns 100."),
-        ("Week 3 [Total Pts: 1,000 Score] |881", "no maximum", scaled),
+        (
+            "Week 3 [Total Pts: 10] |881",
+            Some(["10", "6"]),
+            "earns 100.",
+        ),
+        ("Week 3 [Total Pts: 1,000 Score] |881", None, scaled),
         (
             "Week 3 [Total Pts: 2.5 Percentage] |881",
-            "percentages",
-            "as points.",
+            None,
+            "earns 100.",
         ),
         (
             "Week 3 Points Grade <Numeric MaxPoints:20>",
-            "is out of 20,",
+            Some(["20", "12"]),
             "earns 100.",
         ),
     ] {
-        let book = |ada, bo| {
-            format!(
-                "Last Name,First Name,\"{heading}\"\nBrandt,Ada,{{>{ada}}}\nMiller,Bo,{{->{bo}}}\n"
-            )
+        let book = |[ada, bo]: [&str; 2]| {
+            format!("Last Name,First Name,\"{heading}\"\nBrandt,Ada,{ada}\nMiller,Bo,{bo}\n")
         };
-        let plain = fill(&results, &book("2.5", "1.5"));
-        assert!(
-            plain.contains("are out of 2.5.") && plain.contains(before),
-            "{plain}"
-        );
-        let notes = fill_by(policy, &results, &book("100", "60"));
-        assert!(notes.ends_with(after), "{notes}");
+        let changed = |[ada, bo]: [&str; 2]| book([&format!("{{>{ada}}}"), &format!("{{->{bo}}}")]);
+        if let Some(cells) = marks {
+            let notes = fill_by(Policy::default(), &results, &changed(cells));
+            assert!(notes.ends_with("instead of 2.5."), "{notes}");
+        } else {
+            let refusal = export(&book(["", "-"])).fill(2, &results, Policy::default());
+            assert_eq!(
+                refusal.err(),
+                Some(ScaleError::UnknownMaximum(heading.to_owned()))
+            );
+        }
+        let notes = fill_by(chosen, &results, &changed(["100", "60"]));
+        assert!(notes.ends_with(after_choice), "{notes}");
     }
 }
 
@@ -247,10 +258,7 @@ fn scaled_marks_are_rounded_and_replace_placeholders_and_percentages() {
     };
     let book = "Name;Week 3\nAda Brandt;{Needs Grading>3,33}\nBo Miller;{85,00 %>2}\n";
     let notes = fill_by(policy, &two_students(), book);
-    assert!(
-        notes.contains("replaced: Bo Miller (85,00 %)\n") && notes.contains("percentages"),
-        "{notes}"
-    );
+    assert!(notes.ends_with("replaced: Bo Miller (85,00 %)"), "{notes}");
 }
 
 #[test]
@@ -284,7 +292,7 @@ fn zeros_go_only_into_the_empty_cells_of_students_without_a_link() {
         Fay Orr,6,{->0}\nGus Park,7,EX\nHal Quist,8,2\nIda Ross,9,Needs Grading\n";
     let notes = fill_by(
         Policy {
-            out_of: None,
+            out_of: Some(250),
             zero_missing: true,
         },
         &results,
@@ -304,8 +312,80 @@ fn a_maximum_may_separate_its_thousands() {
     let results = marked(&[("", "Name,ID,Link\nAda Brandt,4101,«Ada Brandt»")]).results();
     for maximum in ["1,000.00", "1.000,00"] {
         let book = format!(
-            "Student,ID,Week 3 (8)\nPoints Possible,,\"{maximum}\"\nAda Brandt,4101,{{>2.5}}\n"
+            "Student,ID,Week 3 (8)\nPoints Possible,,\"{maximum}\"\nAda Brandt,4101,{{>1000}}\n"
         );
-        assert!(fill(&results, &book).contains("The column is out of 1000,"));
+        let notes = fill_by(Policy::default(), &results, &book);
+        assert!(notes.contains("out of 1000 instead"), "{notes}");
     }
+}
+
+/// The name of a file from *Save as file* is the same for everybody, apart from what a browser adds.
+#[test]
+fn files_that_the_app_has_saved_get_their_grades() {
+    let files = [
+        ("glassraft-assignment.txt", "«Zoë Müller»"),
+        ("glassraft-assignment (1).txt", "«Ben Okafor?»"),
+        (
+            "class.csv",
+            "Name,Email\nBen Okafor,b@example.org\nZoë Müller,z@example.org",
+        ),
+    ];
+    let in_folder = files.map(|(name, text)| (format!("week 3/{name}"), text));
+    let in_folder = in_folder
+        .each_ref()
+        .map(|(name, text)| (name.as_str(), *text));
+    for input in [&files[..2], &files, &in_folder[..2], &in_folder] {
+        let book = marked(input);
+        let mut grades = Vec::from_iter(
+            book.rows()
+                .iter()
+                .map(|row| (row.name.as_str(), row.grade())),
+        );
+        grades.sort_by_key(|(name, _)| *name);
+        assert_eq!(
+            grades,
+            [
+                ("Ben Okafor", Some(Points(150))),
+                ("Zoë Müller", Some(Points(250)))
+            ],
+            "{input:?}"
+        );
+    }
+}
+
+#[test]
+fn a_name_in_the_wrong_encoding_costs_no_marks() {
+    let mut archive = Document::new("all.zip/".to_owned(), Content::Text(String::new()));
+    archive.guessed_encoding = Some("cp850".to_owned());
+    let file =
+        |path: &str, text: &str| Document::new(path.to_owned(), Content::Text(with_links(text)));
+    let documents = [
+        archive,
+        file("all.zip/Øukasz Wr¾bel.txt", "«Łukasz Wróbel»"),
+        file("all.zip/═§ðí├¸.txt", "«2026004»"),
+        file(
+            "class.csv",
+            "Name,Email\nŁukasz Wróbel,l@example.org\n王小明,w@example.org",
+        ),
+    ];
+    let roster = Roster::from_documents(&documents, &Overrides::default()).unwrap();
+    let mut book = Gradebook::new(Assignment::parse(WEEK).unwrap(), roster);
+    book.advance(|| false);
+    let grade = |name: &str| {
+        book.rows()
+            .iter()
+            .find(|row| row.name == name)
+            .map(|row| row.grade())
+    };
+    assert_eq!(grade("Łukasz Wróbel"), Some(Some(Points(250))));
+    assert_eq!(grade("王小明"), Some(None), "{:?}", book.rows());
+    let zeros = Policy {
+        out_of: Some(250),
+        zero_missing: true,
+    };
+    fill_by(
+        zeros,
+        &book.results(),
+        "Name,Week 3\nŁukasz Wróbel,{>2.5}\n王小明,\n",
+    );
 }

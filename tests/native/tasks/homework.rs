@@ -1,6 +1,6 @@
 //! The check of the links that a class hands in.
 
-use glassraft_assignments::homework::{Marking, Row, Verdict};
+use glassraft_assignments::homework::{Earned, Marking, Row, Verdict};
 use glassraft_lessons::task::{Task, TaskSource};
 use glassraft_run::RecordedAction;
 use glassraft_share::link;
@@ -37,9 +37,9 @@ fn each_link_gets_its_verdict() {
     let hand_ins = [
         (
             solved.clone(),
-            Verdict::Solved,
+            Verdict::Copy,
             Some(1),
-            "transfer leadership to n5",
+            "solved: transfer leadership to n5",
         ),
         (
             handed_in("kill n1"),
@@ -50,13 +50,13 @@ fn each_link_gets_its_verdict() {
         (
             format!("{solved}&at=900.5000000"),
             Verdict::Copy,
-            None,
+            Some(1),
             "the same run as line 1",
         ),
         (
             handed_in("transfer n5; run 1s; kill n2"),
             Verdict::Copy,
-            None,
+            Some(1),
             "line 1",
         ),
         (
@@ -220,7 +220,10 @@ fn runs_that_begin_alike_are_noted_but_nobody_copies_from_themselves() {
                 .to_csv()
                 .starts_with("line,name,verdict,actions,note,link,Email\n")
         );
-        assert!(marking.to_spreadsheet().contains(",a@example.org,1\n"));
+        // The first student's credit is open exactly if the run may be somebody else's, too.
+        let is_open = *link == first && ending != "handed in twice";
+        let cells = format!(",a@example.org,{}\n", if is_open { "" } else { "1" });
+        assert!(marking.to_spreadsheet().contains(&cells), "{student}");
     }
 }
 
@@ -327,4 +330,32 @@ fn a_huge_or_impossible_run_ends_with_a_verdict() {
         [Verdict::Error, Verdict::Error, Verdict::Open]
     );
     assert_eq!(marking.rows()[0].note, "the run is longer than tasks allow");
+}
+
+#[test]
+fn identical_hand_ins_are_treated_alike_whichever_comes_first() {
+    let link = handed_in("run 7ms; transfer n5");
+    for (other, verdict) in [
+        ("Bo Miller,b@example.org", Verdict::Copy),
+        ("Ada Lind,b@example.org", Verdict::Solved),
+    ] {
+        let rows = [
+            format!("Ada Lind,a@example.org,{link}\n"),
+            format!("{other},{link}\n"),
+        ];
+        for [first, second] in [[0, 1], [1, 0]] {
+            let marking = mark(
+                &format!("Name,Email,Link\n{}{}", rows[first], rows[second]),
+                None,
+            );
+            assert_eq!(verdicts(&marking), [verdict; 2]);
+            assert_eq!(marking.results().earned, [Earned::Undecided; 2]);
+            for (row, line) in marking.rows().iter().zip([3, 2]) {
+                assert!(
+                    row.note.contains(&format!("the same run as line {line}")),
+                    "{row:?}"
+                );
+            }
+        }
+    }
 }

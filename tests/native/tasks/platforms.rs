@@ -3,11 +3,11 @@
 use glassraft_assignments::homework::{Content, Document, Marking, Overrides, Roster, attachment};
 use glassraft_assignments::{Assignment, Gradebook, Work};
 
-const WEEK: &str =
+pub(super) const WEEK: &str =
     "---\nassignment: Week 3\n---\n# Question: commit\npoints: 1.5\n# Question: vote\n";
 
 /// Replaces `«Ada»` by her link with 2.5 points, `«Ada?»` by an older one with 1.5, and `«»` by the teacher's.
-fn with_links(text: &str) -> String {
+pub(super) fn with_links(text: &str) -> String {
     let assignment = Assignment::parse(WEEK).unwrap();
     let link = |written: &str| {
         let (name, answers) = written

@@ -12,7 +12,7 @@ pub struct LiveProcess {
     pub nodes: Vec<String>,
     /// How `etcdctl` uses the certificates of `--tls`; empty without them.
     pub tls: String,
-    /// The address of the page that only watches.
+    /// The address of the page that only watches; empty for a real cluster.
     pub watch: String,
     /// The address of the page that may act.
     pub act: String,

@@ -52,9 +52,6 @@ fill-gradebook = Notenliste ausfüllen
 # scale-to = Scale the marks to
 scale-to = Punkte umrechnen auf
 
-# use-maximum = Use the column's maximum
-use-maximum = An Spalte anpassen
-
 # zero-missing = Enter 0 for missing work
 zero-missing = 0 für fehlende Abgaben eintragen
 

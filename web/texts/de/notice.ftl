@@ -64,6 +64,9 @@ how-to-stop-presenting = Drücke X, um den Vortrag zu beenden.
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = Die Verbindung zum Cluster ist abgerissen, du siehst also seinen letzten bekannten Zustand. Lade die Seite neu, um dich wieder zu verbinden.
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = Dieser Adresse fehlt das Token, deshalb siehst du stattdessen eine neue Simulation. Öffne die ganze Adresse, die Glassraft beim Start ausgegeben hat.
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = Die Verbindung zu den Handys ist abgerissen. Beende die Lektion ohne Abstimmung oder lade die Seite neu, um dich wieder zu verbinden.
 

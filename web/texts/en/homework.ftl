@@ -24,7 +24,6 @@ save = Save as CSV
 fill-gradebook = Fill a gradebook
 # A field follows, for the points that perfect work earns.
 scale-to = Scale the marks to
-use-maximum = Use the column's maximum
 zero-missing = Enter 0 for missing work
 out-of = The grades are out of { $points }.
 credit-note = In the CSV file, a solved task earns a credit of 1.
@@ -42,8 +41,8 @@ actions = Actions
 remark = Note
 run = Run
 open-run = Open
-# The verdicts. In English they match the words in the CSV file. “open” means not solved, and “copy” means that an
-# earlier line has the same run.
+# The verdicts. In English they match the words in the CSV file. “open” means not solved, and “copy” means that
+# another student has the same run.
 solved = solved
 open = open
 copy = copy

@@ -32,6 +32,7 @@ how-to-stop-presenting = Press X to stop presenting.
 
 # The process that runs the cluster, or counts votes
 disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
+token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
 phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 no-answer = The cluster is not responding.
 diverged = The run in this tab has diverged from the cluster's: { $error }. Please reload the page and report this as a bug.

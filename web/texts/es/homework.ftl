@@ -55,9 +55,6 @@ fill-gradebook = Rellenar calificaciones
 # scale-to = Scale the marks to
 scale-to = Reescalar las notas a
 
-# use-maximum = Use the column's maximum
-use-maximum = Usar el máximo de la columna
-
 # zero-missing = Enter 0 for missing work
 zero-missing = Poner 0 si falta la entrega
 

@@ -64,6 +64,9 @@ how-to-stop-presenting = Pulsa X para dejar de presentar.
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = Se perdió la conexión con el clúster, así que ves su último estado conocido. Recarga la página para volver a conectar.
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = A esta dirección le falta el token, así que ves una simulación nueva en su lugar. Abre la dirección completa que Glassraft mostró al iniciarse.
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = Se perdió la conexión con los teléfonos. Termina la lección sin votar o recarga la página para volver a conectar.
 

@@ -55,9 +55,6 @@ fill-gradebook = Remplir un carnet de notes
 # scale-to = Scale the marks to
 scale-to = Convertir les notes sur
 
-# use-maximum = Use the column's maximum
-use-maximum = Prendre le maximum prévu
-
 # zero-missing = Enter 0 for missing work
 zero-missing = Mettre 0 aux travaux non rendus
 

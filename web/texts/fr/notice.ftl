@@ -64,6 +64,9 @@ how-to-stop-presenting = Appuyez sur X pour ne plus projeter.
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = La connexion au cluster est perdue : vous voyez son dernier état connu. Rechargez la page pour vous reconnecter.
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = Il manque le jeton dans cette adresse, donc vous voyez une nouvelle simulation à la place. Ouvrez l’adresse complète que Glassraft a affichée au démarrage.
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = La connexion aux téléphones est perdue. Terminez la leçon sans vote, ou rechargez la page pour vous reconnecter.
 

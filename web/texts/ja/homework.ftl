@@ -46,9 +46,6 @@ fill-gradebook = 成績表に記入
 # scale-to = Scale the marks to
 scale-to = 換算後の満点
 
-# use-maximum = Use the column's maximum
-use-maximum = 列の満点に合わせる
-
 # zero-missing = Enter 0 for missing work
 zero-missing = 未提出は0点にする
 

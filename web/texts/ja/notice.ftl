@@ -64,6 +64,9 @@ how-to-stop-presenting = 発表を終了するには X を押してください�
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = クラスターとの接続が切れたため、最後に確認できた状態を表示しています。再接続するにはページを再読み込みしてください。
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = このアドレスにはトークンがないため、代わりに新しいシミュレーションを表示しています。Glassraftが起動時に表示したアドレス全体を開いてください。
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = スマホとの接続が切れました。投票なしでレッスンを続けるか、ページを再読み込みして再接続してください。
 

@@ -55,9 +55,6 @@ fill-gradebook = Preencher livro de notas
 # scale-to = Scale the marks to
 scale-to = Converter para nota máxima
 
-# use-maximum = Use the column's maximum
-use-maximum = Usar o máximo da coluna
-
 # zero-missing = Enter 0 for missing work
 zero-missing = Lançar 0 para quem não entregou
 

@@ -64,6 +64,9 @@ how-to-stop-presenting = Pressione X para sair da apresentação.
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = A conexão com o cluster caiu, e você está vendo o último estado conhecido. Recarregue a página para se reconectar.
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = Falta o token neste endereço, por isso você está vendo uma nova simulação. Abra o endereço completo que o Glassraft mostrou ao iniciar.
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = A conexão com os celulares caiu. Termine a lição sem votação ou recarregue a página para se reconectar.
 

@@ -46,9 +46,6 @@ fill-gradebook = 填写成绩册
 # scale-to = Scale the marks to
 scale-to = 将满分换算为
 
-# use-maximum = Use the column's maximum
-use-maximum = 使用该列的满分
-
 # zero-missing = Enter 0 for missing work
 zero-missing = 未交作业记 0 分
 

@@ -64,6 +64,9 @@ how-to-stop-presenting = 按 X 退出演示。
 # disconnected = The connection to the cluster was lost, so you are seeing its last known state. Reload the page to reconnect.
 disconnected = 与集群的连接已断开，现在显示的是它最后的已知状态。刷新页面可重新连接。
 
+# token-missing = This address lacks the token, so you are seeing a new simulation instead. Open the whole address that Glassraft printed when it started.
+token-missing = 此地址缺少令牌，因此现在显示的是一个新的模拟。请打开 Glassraft 启动时输出的完整地址。
+
 # phones-disconnected = The connection to the phones was lost. Finish the lesson without voting, or reload the page to reconnect.
 phones-disconnected = 与手机的连接已断开。可以不投票上完这节课，或刷新页面重新连接。
 

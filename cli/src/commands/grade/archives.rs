@@ -4,14 +4,15 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use anyhow::{Context as _, Error, anyhow, ensure};
-use glassraft_documents::{Budget, unpack};
+use glassraft_assignments::homework::guessed_names;
+use glassraft_documents::{Budget, Decoding, unpack};
 use tempfile::TempDir;
 
-use crate::hand_ins::read_file;
+use crate::hand_ins::{ENCODING_ADVICE, read_file};
 
 /// The temporary folders with the unpacked files, which are deleted when this is dropped.
-#[derive(Default)]
 pub(super) struct Archives {
+    decoding: Decoding,
     budget: Budget,
     folders: Vec<TempDir>,
 }
@@ -25,13 +26,26 @@ pub(super) fn is_archive(path: &Path) -> bool {
 }
 
 impl Archives {
+    pub(super) fn new(decoding: Decoding) -> Self {
+        Self {
+            decoding,
+            budget: Budget::default(),
+            folders: Vec::new(),
+        }
+    }
+
     /// Returns the folder with the content of an archive.
     pub(super) fn unpack(&mut self, archive: &Path) -> anyhow::Result<PathBuf> {
-        let entries = read_file(archive)
-            .and_then(|bytes| unpack(&bytes, None, &mut self.budget))
+        let unpacked = read_file(archive)
+            .and_then(|bytes| unpack(&bytes, &self.decoding, &mut self.budget))
             .map_err(Error::msg)?;
+        if let Some(encoding) = unpacked.guessed_encoding {
+            let name = archive.file_name().unwrap_or_default().to_string_lossy();
+            eprintln!("glassraft: {}", guessed_names(&name, encoding));
+            eprintln!("glassraft: {ENCODING_ADVICE}");
+        }
         let root = self.new_folder()?;
-        for entry in entries {
+        for entry in unpacked.entries {
             let name = entry.path.escape_debug();
             // On Windows, a name can begin with a drive.
             let is_inside = Path::new(&entry.path)

@@ -34,7 +34,9 @@ const EXECUTABLES: [&[u8]; 4] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\
 struct Candidate {
     /// The names of the file's folders and of the file itself, in lower case and without extensions.
     names: Vec<String>,
-    command: String,
+    file: PathBuf,
+    /// The student's folder, or the unpacked archive, in which the file lies.
+    root: PathBuf,
     /// Whether the file is a program. A file such as `README`, which merely lacks an extension, is not.
     is_program: bool,
 }
@@ -50,9 +52,9 @@ pub(super) struct Candidates {
 impl Candidates {
     pub(super) fn find(folder: &Path, archives: &mut Archives) -> Self {
         let mut found = Self::default();
-        let mut waiting = VecDeque::from([(folder.to_owned(), Vec::new())]);
-        while let Some((place, parents)) = waiting.pop_front() {
-            let paths = content(&place, archives).unwrap_or_else(|error| {
+        let mut waiting = VecDeque::from([(folder.to_owned(), folder.to_owned(), Vec::new())]);
+        while let Some((place, mut root, parents)) = waiting.pop_front() {
+            let paths = content(&place, &mut root, archives).unwrap_or_else(|error| {
                 found.problem = Some(format!(
                     "{}: {error:#}",
                     place.file_name().unwrap_or_default().display()
@@ -67,26 +69,27 @@ impl Candidates {
                     .to_lowercase();
                 let is_own = !stem.starts_with("__") && !path.join("pyvenv.cfg").exists();
                 let names = [&parents[..], &[stem]].concat();
-                if let Some(command) = command(&path) {
+                if command(&path).is_some() {
                     found.all.push(Candidate {
                         names,
-                        command,
                         is_program: is_own && is_program(&path),
+                        file: path,
+                        root: root.clone(),
                     });
                 } else if is_own
                     && names.len() <= MAX_DEPTH
                     && (is_archive(&path) || path.is_dir() && !path.is_symlink())
                 {
-                    waiting.push_back((path, names));
+                    waiting.push_back((path, root.clone(), names));
                 }
             }
         }
         found
     }
 
-    /// The command line for an exercise, or why there is none. For `3d`, it runs the outermost file that is named `3d`,
+    /// The file for an exercise and the folder that it needs, or why there is none. For `3d`, it is the outermost file that is named `3d`,
     /// `3`, `run`, `main` or `node`, or else the only program. Whatever is named after another exercise does not count.
-    pub(super) fn command(&self, exercise: &str) -> Result<String, String> {
+    pub(super) fn file(&self, exercise: &str) -> Result<(&Path, &Path), String> {
         let own = exercise.to_lowercase();
         let mut wanted: Vec<&str> = [&own, own.trim_end_matches(char::is_alphabetic)]
             .into_iter()
@@ -115,7 +118,7 @@ impl Candidates {
                 .clone()
                 .unwrap_or_else(|| "there is no program for it".to_owned())),
             [first, ..] if files.iter().all(|file| file.names == first.names) => {
-                Ok(first.command.clone())
+                Ok((&first.file, &first.root))
             }
             _ => Err(format!(
                 "there are {} possible programs; exactly one should be named {}",
@@ -126,13 +129,17 @@ impl Candidates {
     }
 }
 
-fn content(place: &Path, archives: &mut Archives) -> anyhow::Result<Vec<PathBuf>> {
-    let folder = if is_archive(place) {
-        &archives.unpack(place)?
-    } else {
-        place
-    };
-    Ok(entries(folder)?)
+/// What a folder or an archive contains. An archive is unpacked elsewhere, and that place becomes the `root`.
+fn content(
+    place: &Path,
+    root: &mut PathBuf,
+    archives: &mut Archives,
+) -> anyhow::Result<Vec<PathBuf>> {
+    if !is_archive(place) {
+        return Ok(entries(place)?);
+    }
+    *root = archives.unpack(place)?;
+    Ok(entries(root)?)
 }
 
 /// Whether a name looks like `3`, `3d` or `exercise-6`.

@@ -13,7 +13,7 @@ use glassraft_world::SystemKind;
 
 use crate::built_in::Names;
 use crate::input;
-use crate::programs::{Failure, Processes, ProgramPlayer};
+use crate::programs::{Failure, Processes, ProgramCommand, ProgramPlayer};
 
 use super::submissions::Submission;
 
@@ -125,7 +125,7 @@ pub(super) struct Examiner {
     /// How many exercises have begun, and how many have ended.
     begun: AtomicUsize,
     ended: AtomicUsize,
-    /// The command lines that do not start.
+    /// The identities of the launches that do not start.
     broken: Mutex<BTreeSet<String>>,
 }
 
@@ -165,17 +165,31 @@ impl Examiner {
             lines: Vec::new(),
             time: Duration::ZERO,
         };
-        let command = match program.command(&exercise.name) {
+        let launch = match program.launch(&exercise.name) {
             Ok(found) => found,
             Err(reason) => return (Played { reason, ..played }, false),
         };
         let _alone = is_alone.then(|| self.computer.write());
         let _beside_others = (!is_alone).then(|| self.computer.read());
         let broken = || self.broken.lock().unwrap_or_else(PoisonError::into_inner);
-        if broken().contains(&command) {
+        if broken().contains(&launch.identity()) {
             "the program does not start".clone_into(&mut played.reason);
             return (played, false);
         }
+        let (command, _copy) = match launch.prepare() {
+            Ok(prepared) => prepared,
+            Err(error) => {
+                let (mark, reason) = (Mark::Uncertain, format!("{error:#}"));
+                return (
+                    Played {
+                        mark,
+                        reason,
+                        ..played
+                    },
+                    false,
+                );
+            }
+        };
         let earlier = self.ended.load(Ordering::Relaxed);
         self.begun.fetch_add(1, Ordering::Relaxed);
         let started = Instant::now();
@@ -186,7 +200,7 @@ impl Examiner {
             .and_then(|mut player| {
                 let result = self.follow(&mut player, &processes, started);
                 if player.check_start().is_err() {
-                    broken().insert(command.clone());
+                    broken().insert(launch.identity());
                 }
                 played.lines = player.last_lines();
                 result
@@ -211,7 +225,7 @@ impl Examiner {
     fn start(
         &self,
         exercise: &Exercise,
-        command: &str,
+        command: &ProgramCommand,
         processes: &Processes,
     ) -> anyhow::Result<ProgramPlayer> {
         let lesson = Lesson::parse_on(&exercise.source, Some(SystemKind::Maelstrom))?;

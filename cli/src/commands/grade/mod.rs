@@ -2,13 +2,14 @@
 //!
 //! - `options.rs`: the command line;
 //! - `submissions.rs`: the students in a folder, with `archives.rs` to unpack and `candidates.rs` to find their programs;
-//! - `exercise.rs`: one exercise on one program;
+//! - `exercise.rs`: one exercise on one program, which `launch.rs` copies first;
 //! - `report.rs`: the table, JSON and `JUnit`.
 
 mod archives;
 mod attachments;
 mod candidates;
 mod exercise;
+mod launch;
 mod options;
 mod report;
 mod submissions;
@@ -47,8 +48,14 @@ pub(crate) fn grade(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     let is_json = wants_json(matches);
     let options = Options::read(matches)?;
     let exercises = Exercise::list(options.exercises.as_deref())?;
-    let mut unpacked = archives::Archives::default();
+    let mut unpacked = archives::Archives::new(options.decoding.clone());
     let programs = Submission::all_in(&options.folder, options.command.as_deref(), &mut unpacked)?;
+    if !matches.contains_id("seed") {
+        let seed = options.seed;
+        eprintln!(
+            "glassraft: The seed is {seed}. To grade with the same values again, add `--seed {seed}'."
+        );
+    }
     let examiner = Examiner::new(options.seed, options.limits, interrupt::flag()?);
     let write_files = |graded: &[Graded]| -> anyhow::Result<()> {
         let json = options

@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use clap::{ArgMatches, Command};
+use glassraft_documents::Decoding;
 
 use crate::arguments::{
     format_option, number, option, path_operand, path_option, subcommand, value,
 };
-use crate::list_option;
+use crate::token::random_seed;
+use crate::{hand_ins, list_option};
 
 use super::exercise::Limits;
 
 /// How many clusters run at once by default. The programs mostly wait, so this may exceed the number of processors.
 const DEFAULT_JOBS: usize = 6;
-
-const DEFAULT_SEED: u64 = 1;
 
 const DEFAULT_SECONDS: u64 = 120;
 
@@ -49,6 +49,7 @@ pub(crate) fn command() -> Command {
             option("program", "COMMAND")
                 .help("Start each program with this command, in which {} stands for its file or folder and \
                        {exercise} for the name of the exercise."),
+            hand_ins::encoding_option(),
             list_option::option("the built-in exercises"),
             format_option("the grades"),
             path_option("json", "FILE").help("Write the grades to FILE as JSON, updating it after each program."),
@@ -56,9 +57,10 @@ pub(crate) fn command() -> Command {
         ])
         .next_help_heading("Running the programs")
         .args([
-            option("seed", "S").value_parser(number::<u64>).help(format!(
-                "Use this random seed, which determines the values that clients send. The default is {DEFAULT_SEED}."
-            )),
+            option("seed", "S").value_parser(number::<u64>).help(
+                "Use this seed, which determines the values that clients send. By default, a random one is drawn and \
+                 reported on standard error.",
+            ),
             option("time-limit", "SECONDS")
                 .value_parser(number::<u64>)
                 .help(format!("Fail an exercise that takes longer than this. The default is {DEFAULT_SECONDS}.")),
@@ -83,6 +85,8 @@ pub(super) struct Options {
     pub(super) junit: Option<PathBuf>,
     pub(super) jobs: usize,
     pub(super) seed: u64,
+    /// How the names in archives are read.
+    pub(super) decoding: Decoding,
     pub(super) limits: Limits,
 }
 
@@ -90,7 +94,7 @@ impl Options {
     /// Reads the options, and fills in the defaults.
     ///
     /// # Errors
-    /// The folder is missing, or there would be no job.
+    /// The folder is missing, the encoding is unknown, or there would be no job.
     pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<Self> {
         let path = |id| value::<OsString>(matches, id).map(PathBuf::from);
         let jobs = value(matches, "jobs").unwrap_or(DEFAULT_JOBS);
@@ -103,7 +107,8 @@ impl Options {
             json: path("json"),
             junit: path("junit"),
             jobs,
-            seed: value(matches, "seed").unwrap_or(DEFAULT_SEED),
+            seed: value(matches, "seed").map_or_else(random_seed, Ok)?,
+            decoding: hand_ins::decoding(matches)?,
             limits: Limits {
                 time: Duration::from_secs(value(matches, "time-limit").unwrap_or(DEFAULT_SECONDS)),
                 memory_mb: value(matches, "memory").unwrap_or(DEFAULT_MEMORY_MB),

@@ -6,11 +6,12 @@ use anyhow::{Context as _, ensure};
 use glassraft_assignments::homework::is_named_by_platform;
 
 use crate::hand_ins::entries;
-use crate::programs::{from_anywhere, quoted};
+use crate::programs::ProgramCommand;
 
 use super::archives::{Archives, is_archive};
 use super::attachments;
 use super::candidates::{self, Candidates};
+use super::launch::Launch;
 
 /// What one student or team has handed in: a file, a folder or an archive.
 pub(super) struct Submission {
@@ -19,10 +20,9 @@ pub(super) struct Submission {
 }
 
 enum Program {
-    /// The teacher's command line, and the quoted path that replaces its `{}`.
-    Template(String, String),
-    /// The command line of a single file.
-    File(String),
+    /// The teacher's command line, and the path for which its `{}` stands.
+    Template(ProgramCommand, PathBuf),
+    File(PathBuf),
     Folder(Candidates),
     /// The reason why nothing can be run.
     Missing(String),
@@ -39,7 +39,7 @@ impl Submission {
             template.is_none_or(|line| line.contains("{}")),
             "--program needs {{}} as a placeholder for each program's file or folder, as in `python3 {{}}/node.py'"
         );
-        let line = template.map(from_anywhere).transpose()?;
+        let line = template.map(ProgramCommand::typed).transpose()?;
         let mut paths = students(folder, archives).with_context(|| folder.display().to_string())?;
         if template.is_none_or(|given| given.contains("{}/")) {
             paths = attachments::gather(&paths, archives)?;
@@ -50,7 +50,7 @@ impl Submission {
             let program = match (&line, candidates::command(&path)) {
                 (Some(given), _) => with_template(given, &path, archives)
                     .unwrap_or_else(|error| Program::Missing(format!("{error:#}"))),
-                (None, Some(command)) => Program::File(command),
+                (None, Some(_)) => Program::File(path),
                 _ if path.is_dir() || is_archive(&path) => {
                     Program::Folder(Candidates::find(&path, archives))
                 }
@@ -75,16 +75,25 @@ impl Submission {
         Ok(all)
     }
 
-    /// The command line for an exercise, or why there is none.
-    pub(super) fn command(&self, exercise: &str) -> Result<String, String> {
-        match &self.program {
-            Program::Template(line, path) => {
-                Ok(line.replace("{exercise}", exercise).replace("{}", path))
+    /// What is run for an exercise, or why there is nothing.
+    pub(super) fn launch(&self, exercise: &str) -> Result<Launch<'_>, String> {
+        let ((program, submission), template) = match &self.program {
+            Program::Template(command, path) => {
+                let for_exercise = ProgramCommand {
+                    line: command.line.replace("{exercise}", exercise),
+                    ..command.clone()
+                };
+                ((&**path, &**path), Some(for_exercise))
             }
-            Program::File(command) => Ok(command.clone()),
-            Program::Folder(files) => files.command(exercise),
-            Program::Missing(reason) => Err(reason.clone()),
-        }
+            Program::File(path) => ((&**path, &**path), None),
+            Program::Folder(files) => (files.file(exercise)?, None),
+            Program::Missing(reason) => return Err(reason.clone()),
+        };
+        Ok(Launch {
+            submission,
+            program,
+            template,
+        })
     }
 }
 
@@ -122,14 +131,15 @@ fn students(class: &Path, archives: &mut Archives) -> anyhow::Result<Vec<PathBuf
 }
 
 /// Applies the teacher's command line to a submission. An archive is unpacked only if that line treats it as a folder.
-fn with_template(line: &str, path: &Path, archives: &mut Archives) -> anyhow::Result<Program> {
-    let place = if is_archive(path) && line.contains("{}/") {
-        &archives.unpack(path)?
+fn with_template(
+    command: &ProgramCommand,
+    path: &Path,
+    archives: &mut Archives,
+) -> anyhow::Result<Program> {
+    let place = if is_archive(path) && command.line.contains("{}/") {
+        archives.unpack(path)?
     } else {
-        path
+        path.to_owned()
     };
-    Ok(Program::Template(
-        line.to_owned(),
-        quoted(place.to_str().context("its name is not Unicode")?),
-    ))
+    Ok(Program::Template(command.clone(), place))
 }

@@ -30,6 +30,8 @@ use super::feed::{Feed, Position};
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Followed<'a> {
     Cluster,
+    /// A real cluster.
+    RealCluster,
     /// A cluster with this program on its nodes.
     Program(&'a str),
     /// A run that has ended.
@@ -37,15 +39,21 @@ pub(super) enum Followed<'a> {
 }
 
 impl Followed<'_> {
+    /// Whether only holders of the token may see it, because its data was not made for an audience.
+    fn is_private(self) -> bool {
+        matches!(self, Self::RealCluster | Self::SavedRun)
+    }
+
     /// The tag in the HTML head that tells the app what it follows.
     fn mark(self) -> Arc<str> {
-        let (program, is_saved) = match self {
+        let (program, attributes) = match self {
             Self::Cluster => ("live", ""),
+            Self::RealCluster => ("live", " data-private"),
             Self::Program(program) => (program, ""),
-            Self::SavedRun => ("live", " data-saved"),
+            Self::SavedRun => ("live", " data-private data-saved"),
         };
         let escaped = program.replace('&', "&amp;").replace('"', "&quot;");
-        format!("<meta name=\"glassraft-live\" content=\"{escaped}\"{is_saved}>").into()
+        format!("<meta name=\"glassraft-live\" content=\"{escaped}\"{attributes}>").into()
     }
 }
 
@@ -60,8 +68,22 @@ pub(super) struct Page {
     pub(super) token: Arc<str>,
 }
 
+/// The stream from which the app learns of the cluster.
+#[derive(Clone, Debug)]
+struct Stream {
+    feed: Feed,
+    token: Arc<str>,
+    /// Whether readers need the token.
+    is_private: bool,
+}
+
 /// The app, and the stream from which it learns of the cluster.
 pub(super) fn files(feed: Feed, token: &str, followed: Followed<'_>) -> Router {
+    let stream = Stream {
+        feed,
+        token: token.into(),
+        is_private: followed.is_private(),
+    };
     let token = token.to_owned();
     let mark = followed.mark();
     let mark_of_index = Arc::clone(&mark);
@@ -77,7 +99,7 @@ pub(super) fn files(feed: Feed, token: &str, followed: Followed<'_>) -> Router {
             }),
         )
         .route("/live", get(follow))
-        .with_state(feed)
+        .with_state(stream)
         .merge(app_files::former_pages())
         .merge(app_files::manual())
 }
@@ -99,27 +121,35 @@ fn index(uri: &Uri, token: &str, mark: &str, wishes: &HeaderMap) -> Response {
         return app_files::response(INDEX, mark, wishes);
     }
     let text = "The token in this URL does not match the one that `glassraft live' printed.\n\
-                To watch the cluster without controlling it, remove the token from the URL.\n";
+                To watch a simulated cluster without controlling it, remove the token from the URL.\n";
     (StatusCode::FORBIDDEN, text).into_response()
 }
 
 /// Sends the run to a tab of the app, for as long as the tab is open.
 async fn follow(
-    State(feed): State<Feed>,
+    State(stream): State<Stream>,
     headers: HeaderMap,
+    uri: Uri,
     upgrade: WebSocketUpgrade,
 ) -> Response {
     if is_foreign(&headers) {
         return foreign();
     }
-    upgrade.on_upgrade(async move |mut socket| send_run(&feed, &mut socket).await)
+    // A browser cannot send a header of its own with a WebSocket.
+    let has_token = parameters(&uri).any(|parameter| parameter == ("token", &stream.token));
+    if stream.is_private && !has_token {
+        let text = "this request needs the token that `glassraft' printed\n";
+        return (StatusCode::UNAUTHORIZED, text).into_response();
+    }
+    upgrade.on_upgrade(async move |mut socket| send_run(&stream.feed, has_token, &mut socket).await)
 }
 
-async fn send_run(feed: &Feed, socket: &mut WebSocket) {
+async fn send_run(feed: &Feed, has_token: bool, socket: &mut WebSocket) {
     let mut changes = feed.changes();
     let mut position = Position::default();
     loop {
-        let text = feed.read(&mut position);
+        // Any line of the console can contain a password.
+        let text = feed.read(&mut position, has_token);
         if !text.is_empty() && socket.send(Message::text(text)).await.is_err() {
             return;
         }
@@ -346,9 +376,12 @@ pub(super) fn print_addresses(
     mut text: String,
     page: SocketAddr,
     token: &str,
+    followed: Followed<'_>,
 ) -> anyhow::Result<()> {
     let mut output = Output::new();
-    writeln!(text, "watch http://{page}/")?;
+    if !followed.is_private() {
+        writeln!(text, "watch http://{page}/")?;
+    }
     writeln!(text, "act   http://{page}/?token={token}")?;
     output.write_str(&text)?;
     output.flush()?;

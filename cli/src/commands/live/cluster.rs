@@ -5,6 +5,7 @@
 //! the client gives up, its ticket is dropped, and the run records that, too.
 
 use std::collections::HashMap;
+use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, mpsc as thread_mpsc};
 use std::time::Duration;
@@ -42,6 +43,8 @@ pub(super) struct Cluster {
     pub(super) metrics: Metrics,
     /// The processes of `--program`.
     pub(super) programs: Processes,
+    /// Their working directory.
+    programs_folder: Option<PathBuf>,
     /// The state of each node's process.
     pub(super) processes: watch::Receiver<Vec<Process>>,
     /// What [`endpoint::serve()`](super::endpoint::serve) reports.
@@ -87,6 +90,14 @@ impl ClientStream {
 }
 
 impl Cluster {
+    /// Ends the processes of `--program`, and deletes their files. The thread that owns them ends only with this process.
+    pub(super) fn end_programs(&self) {
+        self.programs.end_all();
+        if let Some(folder) = &self.programs_folder {
+            let _left_to_the_system = std::fs::remove_dir_all(folder);
+        }
+    }
+
     /// Starts the thread, which repeats the run in the publisher's log and continues it.
     ///
     /// # Errors
@@ -107,6 +118,8 @@ impl Cluster {
             let listener = move |heard| commands.send(Command::Program(heard)).is_ok();
             Programs::new(command, setup, Arc::new(listener), processes.clone())
         });
+        let programs = programs.transpose()?;
+        let programs_folder = programs.as_ref().map(|all| all.folder().to_owned());
         std::thread::spawn(move || {
             let resumed = match record::resume(&publisher.log()) {
                 Ok(resumed) => resumed,
@@ -122,6 +135,7 @@ impl Cluster {
         Ok(Self {
             commands,
             last_ticket: Arc::default(),
+            programs_folder,
             metrics,
             programs: processes,
             processes: states,

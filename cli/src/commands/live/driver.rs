@@ -14,6 +14,7 @@ use glassraft_share::{PackedLog, run_log};
 use glassraft_world::{Action, ActionError, EventId, EventKind, NodeEvent, StreamEvent};
 use tokio::sync::{mpsc, oneshot, watch};
 
+use super::client_tokens::ClientTokens;
 use super::console_lines::{LineResult, Lines};
 use super::feed::Publisher;
 use super::metrics::{Metrics, Observer};
@@ -87,10 +88,10 @@ pub(super) struct Caller {
 }
 
 impl Caller {
-    fn action(self, action: Action) -> Action {
+    fn action(self, action: Action, tokens: &ClientTokens) -> Action {
         let action = match self.token {
             Some(token) => Action::WithToken {
-                token,
+                token: tokens.of_run(&token),
                 action: Box::new(action),
             },
             None => action,
@@ -192,6 +193,7 @@ pub(super) struct Driver {
     console: Console,
     publisher: Publisher,
     limits: run_log::Checker,
+    client_tokens: ClientTokens,
     commands: thread_mpsc::Receiver<Command>,
     processes: watch::Sender<Vec<Process>>,
     /// How often each node has started.
@@ -237,6 +239,7 @@ impl Driver {
         observer.measure(&mut run);
         Self {
             limits,
+            client_tokens: ClientTokens::default(),
             publisher,
             processes,
             starts: HashMap::new(),
@@ -351,7 +354,11 @@ impl Driver {
                     let ticket = self.tickets.remove(id);
                     let open = ticket.and_then(|ticket| self.open.remove(&ticket));
                     if let Some(Open::Request(_, reply)) = open {
-                        let _client_left = reply.send((**result).clone().map_err(Refusal::from));
+                        let mut answer = (**result).clone().map_err(Refusal::from);
+                        if let Ok(response) = &mut answer {
+                            self.client_tokens.hand_out(response);
+                        }
+                        let _client_left = reply.send(answer);
                     }
                 }
                 EventKind::Node {
@@ -565,7 +572,7 @@ impl Driver {
 
     /// Takes the action of a client. Returns the number of its request or stream.
     fn act_for(&mut self, caller: Caller, action: Action) -> Result<RequestId, Refusal> {
-        let id = self.act(caller.action(action))?;
+        let id = self.act(caller.action(action, &self.client_tokens))?;
         Ok(id.expect("requests and streams have numbers"))
     }
 

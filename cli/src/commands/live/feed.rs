@@ -98,7 +98,7 @@ impl Feed {
     }
 
     /// The next lines for a tab of the app; empty if there are none.
-    pub(super) fn read(&self, position: &mut Position) -> String {
+    pub(super) fn read(&self, position: &mut Position, with_console: bool) -> String {
         let mut text = String::new();
         let mut state = lock(&self.state);
         while text.len() < MAX_READ_BYTES
@@ -118,7 +118,8 @@ impl Feed {
             position.first_entry = state.first_entry;
             let _infallible = writeln!(text, "entries from {}", state.first_entry);
         }
-        for (version, entry) in state.entries.values().chain([&state.catalogs]) {
+        let entries = state.entries.values().filter(|_| with_console);
+        for (version, entry) in entries.chain([&state.catalogs]) {
             if *version > position.version {
                 text.push_str(entry);
             }

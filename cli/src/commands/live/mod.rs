@@ -2,13 +2,15 @@
 //!
 //! [`driver`] owns the run, and [`cluster`] gives access to it. Each node has an address ([`endpoint`]) that
 //! speaks etcd's protocols: gRPC ([`grpc`], [`concurrency`]) and JSON ([`gateway`]). Another address serves
-//! the app ([`app_routes`]), which repeats the run from what [`feed`] sends.
+//! the app ([`app_routes`]), which repeats the run from what [`feed`] sends. That run has neither the [`passwords`] of
+//! clients nor the tokens that they have got ([`client_tokens`]).
 //!
 //! [`saved_run`] serves the app for a finished run. With `--attach`, [`attached`] asks the members of a real cluster
 //! instead.
 
 mod app_routes;
 mod attached;
+mod client_tokens;
 mod cluster;
 mod codec;
 mod concurrency;
@@ -26,6 +28,7 @@ mod json;
 mod message_size;
 mod metrics;
 mod options;
+mod passwords;
 mod program_test;
 mod record;
 mod saved_run;
@@ -92,10 +95,10 @@ pub(crate) fn live(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
 }
 
 async fn serve(options: Options) -> anyhow::Result<()> {
-    let tls = Tls::new(&options.tls, options.listen)?;
+    let tls = Tls::new(&options.tls, options.node_listen)?;
     let (mut reserved, addresses) = reserve_ports(&options)?;
     let beginning = match &options.start {
-        Some(start) => record::log_of(start),
+        Some(start) => record::public_log_of(start.clone()),
         None => run_log::first_line(&options.setup, options.seed) + "\n",
     };
     let Record { log, file } = Record::open(options.record.as_deref(), beginning)?;
@@ -105,7 +108,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
     }
     let (publisher, feed) = Publisher::new(&log, file);
     drop(log);
-    let cluster = Cluster::start(publisher, options.command(), &options.setup)?;
+    let cluster = Cluster::start(publisher, options.command()?, &options.setup)?;
     let acting = app_routes::lab(Page {
         cluster: cluster.clone(),
         token: options.token.as_str().into(),
@@ -167,12 +170,17 @@ async fn serve(options: Options) -> anyhow::Result<()> {
             addresses.url(FIRST)
         )?;
     }
-    app_routes::print_addresses(text, page_address, &options.token)?;
+    if !options.node_listen.is_loopback() {
+        eprintln!(
+            "glassraft: anyone who can reach the nodes can change the cluster's data and members, even without the token"
+        );
+    }
+    app_routes::print_addresses(text, page_address, &options.token, followed)?;
     tokio::select! {
         () = accept(&page_listener, |_| page.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,
     }
-    cluster.programs.end_all();
+    cluster.end_programs();
     Ok(())
 }
 
@@ -197,7 +205,12 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
                 .checked_add(place)
                 .context("--port is too high to leave a port for every node")?,
         };
-        let address = SocketAddr::new(options.listen, port);
+        let ip = if place == 0 {
+            options.listen
+        } else {
+            options.node_listen
+        };
+        let address = SocketAddr::new(ip, port);
         match bind_unused(address) {
             Ok(listener) => {
                 ports.push(listener.local_addr()?.port());
@@ -218,7 +231,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
     });
     let addresses = Addresses {
         has_tls: options.tls.is_used(),
-        ip: options.listen,
+        ip: options.node_listen,
         ports: ports.into_iter().skip(1).collect(),
     };
     Ok((nonblocking.collect::<Result<_, _>>()?, addresses))

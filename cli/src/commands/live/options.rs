@@ -47,7 +47,7 @@ line. See `glassraft manual your-own-nodes'.";
 
 const NOTES: &str = "\
 The URL printed after `act' contains the access token. A browser that opens it can inject faults, whereas all others \
-can only watch. A script can inject faults by posting console commands (see `glassraft exec --help'):
+can only watch. A real cluster cannot be watched without the token. A script can inject faults by posting console commands (see `glassraft exec --help'):
 
   curl -H 'Authorization: Bearer TOKEN' -d 'kill leader' http://127.0.0.1:2378/lab
 
@@ -73,11 +73,15 @@ pub(crate) fn command() -> Command {
                 .help("Serve the app on this port, instead of the one before the first node's."),
             option("listen", "ADDRESS")
                 .value_parser(parsed::<IpAddr>)
-                .help("Listen on this IP address. The default is 127.0.0.1; use 0.0.0.0 to let other machines \
-                       connect."),
+                .help("Serve the app on this IP address. The default is 127.0.0.1; use 0.0.0.0 to let other machines \
+                       watch. The nodes stay on the loopback interface."),
+            option("node-listen", "ADDRESS")
+                .value_parser(parsed::<IpAddr>)
+                .help("Serve the nodes on this IP address, such as 0.0.0.0 for clients on other machines. As with a \
+                       real etcd, whoever reaches a node can change its data and members without the token."),
             option("token", "TOKEN")
                 .value_parser(parse_token)
-                .help("Require this access token for injecting faults. By default, a random one is generated."),
+                .help("Require this access token for injecting faults, for reading the console, and for seeing a real cluster. By default, a random one is generated."),
             path_option("record", "FILE")
                 .help("Record the run to FILE as it happens. If FILE already contains a run, continue it."),
             switch("exit-on-eof")
@@ -132,7 +136,10 @@ pub(super) struct Options {
     pub(super) port: u16,
     /// The port of the app, unless that is the one before `port`.
     pub(super) app_port: Option<u16>,
+    /// The address of the app.
     pub(super) listen: IpAddr,
+    /// The address of the nodes.
+    pub(super) node_listen: IpAddr,
     pub(super) tls: TlsOptions,
     /// The token that callers need to act on the cluster.
     pub(super) token: String,
@@ -153,6 +160,14 @@ impl Options {
     /// # Errors
     /// An option is invalid, or does not go with another.
     pub(super) fn read(matches: &ArgMatches) -> anyhow::Result<Self> {
+        let loopback = IpAddr::from(Ipv4Addr::LOCALHOST);
+        let listen = value(matches, "listen").unwrap_or(loopback);
+        // Letting other machines watch must not let them act.
+        let local = if listen.is_loopback() {
+            listen
+        } else {
+            loopback
+        };
         let mut options = Self {
             setup: Setup {
                 nodes: DEFAULT_NODES,
@@ -162,7 +177,8 @@ impl Options {
             settings: Setting::given(matches),
             port: value(matches, "port").unwrap_or(DEFAULT_PORT),
             app_port: value(matches, "app-port"),
-            listen: value(matches, "listen").unwrap_or(Ipv4Addr::LOCALHOST.into()),
+            listen,
+            node_listen: value(matches, "node-listen").unwrap_or(local),
             tls: TlsOptions::read(matches),
             token: value(matches, "token").unwrap_or_default(),
             record: value::<OsString>(matches, "record").map(PathBuf::from),
@@ -197,14 +213,15 @@ impl Options {
     }
 
     /// What each node runs, if that is a program.
-    pub(super) fn command(&self) -> Option<ProgramCommand> {
-        let counts_from_zero = self.counts_from_zero();
-        let line = self.program.clone()?;
-        Some(ProgramCommand {
-            line,
-            folder: None,
-            counts_from_zero,
-        })
+    ///
+    /// # Errors
+    /// The current directory is gone.
+    pub(super) fn command(&self) -> anyhow::Result<Option<ProgramCommand>> {
+        let typed = self.program.as_deref().map(ProgramCommand::typed);
+        Ok(typed.transpose()?.map(|command| ProgramCommand {
+            counts_from_zero: self.counts_from_zero(),
+            ..command
+        }))
     }
 
     fn counts_from_zero(&self) -> bool {
@@ -319,5 +336,18 @@ mod tests {
             (options.listen, options.port),
             (IpAddr::from([127, 0, 0, 1]), 2379)
         );
+    }
+
+    #[test]
+    fn the_nodes_stay_on_loopback_when_other_machines_may_watch() {
+        let addresses = |line: &str| {
+            let matches = command().get_matches_from(line.split(' '));
+            let options = Options::read(&matches).expect("the options are valid");
+            format!("{} {}", options.listen, options.node_listen)
+        };
+        assert_eq!(addresses("live --listen 0.0.0.0"), "0.0.0.0 127.0.0.1");
+        assert_eq!(addresses("live --listen 192.0.2.7"), "192.0.2.7 127.0.0.1");
+        assert_eq!(addresses("live --listen ::1"), "::1 ::1");
+        assert_eq!(addresses("live --node-listen 0.0.0.0"), "127.0.0.1 0.0.0.0");
     }
 }

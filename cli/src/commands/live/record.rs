@@ -14,6 +14,7 @@ use glassraft_share::PackedLog;
 use glassraft_share::run_log::{self, Checker, Line, Mark, Reader};
 use glassraft_world::{Action, SystemKind};
 
+use super::passwords::Passwords;
 use crate::input;
 
 /// How long a saved run may take to elect a leader and to answer its requests, in µs. Without a majority, it never
@@ -82,7 +83,7 @@ fn open_file(path: &Path, first_line: String) -> anyhow::Result<Record> {
     if log.is_empty() {
         file.write_all(first_line.as_bytes())?;
         log = first_line;
-    } else if let Some(updated) = newer {
+    } else if let Some((updated, difference)) = newer {
         let kept = free_name(path, "old");
         fs::write(&kept, &log).with_context(|| {
             format!(
@@ -91,8 +92,8 @@ fn open_file(path: &Path, first_line: String) -> anyhow::Result<Record> {
             )
         })?;
         eprintln!(
-            "glassraft: this run was recorded by an earlier version of Glassraft, so the replay may differ from the \
-             original. The original recording has been kept as {}",
+            "glassraft: this run was recorded by an earlier version of Glassraft, {difference}. The original recording \
+             has been kept as {}",
             kept.display()
         );
         // A rename replaces the file atomically, so that a crash cannot lose the run. The path is resolved first, so that a
@@ -131,6 +132,22 @@ fn free_name(path: &Path, ending: &str) -> PathBuf {
         .expect("numbers do not end")
 }
 
+/// The log of a saved run that a live cluster continues, which has no passwords.
+pub(super) fn public_log_of(mut recording: Recording) -> String {
+    hash_passwords(&mut recording);
+    log_of(&recording)
+}
+
+/// Returns whether the recording had a password in plain text.
+fn hash_passwords(recording: &mut Recording) -> bool {
+    let mut passwords = Passwords::default();
+    let mut had_any = false;
+    for recorded in &mut recording.actions {
+        had_any |= passwords.adopt(&mut recorded.action);
+    }
+    had_any
+}
+
 /// The log of a recording.
 pub(super) fn log_of(recording: &Recording) -> String {
     let mut log = run_log::first_line(&recording.setup, recording.seed) + "\n";
@@ -140,13 +157,10 @@ pub(super) fn log_of(recording: &Recording) -> String {
     log
 }
 
-/// The log of a run as this version repeats it. `None` if it is the same.
-fn update(log: &str) -> anyhow::Result<Option<String>> {
+/// The log of a run as this version records it, and how that differs. `None` if it is the same.
+fn update(log: &str) -> anyhow::Result<Option<(String, &'static str)>> {
     let mut lines = log.lines();
     let mut reader = Reader::new(lines.next().unwrap_or_default())?;
-    if reader.setup().behaviour >= Behaviour::FIRST_EXACT {
-        return Ok(None);
-    }
     let mut actions = Vec::new();
     let mut until = 0;
     for line in lines {
@@ -158,20 +172,34 @@ fn update(log: &str) -> anyhow::Result<Option<String>> {
             Line::Mark(mark) => until = mark.until,
         }
     }
-    let recording = Recording {
+    let mut recording = Recording {
         setup: reader.setup().clone(),
         seed: reader.seed(),
         actions,
     };
-    let mut replay =
-        Replay::new(Rc::new(recording), ReplayTarget::Time(until))?.of_older_version(true);
-    replay.advance(|| false)?;
-    let updated = log_of(replay.run().recording());
+    let had_passwords = hash_passwords(&mut recording);
+    let (updated, difference) = if recording.setup.behaviour < Behaviour::FIRST_EXACT {
+        let mut replay =
+            Replay::new(Rc::new(recording), ReplayTarget::Time(until))?.of_older_version(true);
+        replay.advance(|| false)?;
+        let repeated = log_of(replay.run().recording());
+        (repeated, "so the replay may differ from the original")
+    } else if had_passwords {
+        (
+            log_of(&recording),
+            "which has saved its passwords in plain text",
+        )
+    } else {
+        return Ok(None);
+    };
     let end = Mark {
         until,
         checkpoint: None,
     };
-    Ok(Some(updated + &run_log::mark_line(&end) + "\n"))
+    Ok(Some((
+        updated + &run_log::mark_line(&end) + "\n",
+        difference,
+    )))
 }
 
 /// Continues, faster than in real time, until there is a leader, and all requests have ended: the former
@@ -215,9 +243,11 @@ pub(super) fn resume(log: &PackedLog) -> anyhow::Result<Resumed> {
     // The lab of a program returns what a command prints.
     let mut console = Console::with_limits(OutputLimits::PROGRAM);
     console.limit_history(MAX_HISTORY_BYTES);
+    let mut passwords = Passwords::default();
     for line in lines {
-        let line = reader.read(&line)?;
-        if let Line::Action(action) = &line {
+        let mut line = reader.read(&line)?;
+        if let Line::Action(action) = &mut line {
+            passwords.adopt(&mut action.action);
             // An action beyond the limits counts, too.
             let _taken = limits.check(action);
         }
@@ -231,6 +261,7 @@ pub(super) fn resume(log: &PackedLog) -> anyhow::Result<Resumed> {
     follower.extend([], follower.end() + 2);
     follower.advance(&mut run, Micros::MAX, || false)?;
     drop(run.take_actions());
+    run.set_password_filter(Box::new(passwords));
     run_until_ready(&mut run);
     let frame = run.frame();
     let requests = frame

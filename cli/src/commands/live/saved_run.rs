@@ -9,6 +9,7 @@ use super::feed::Board;
 use super::record::log_of;
 use crate::interrupt;
 use crate::server::{self, accept};
+use crate::token::random_token;
 
 /// How long the run continues after its last action, so that the app shows what that action led to.
 const AFTER_US: Micros = 1_000_000;
@@ -25,8 +26,9 @@ pub(crate) async fn show(run: &Recording, port: Option<u16>, opens: bool) -> any
     };
     let (_open, feed) = Board::new(&(log_of(run) + &run_log::mark_line(&end) + "\n"));
     // The run has ended. What a user does in the app begins a branch there.
-    let page = files(feed, "", Followed::SavedRun);
-    let listener = server::start(port, "", opens)?;
+    let token = random_token()?;
+    let page = files(feed, &token, Followed::SavedRun);
+    let listener = server::start_with_token(port, &token, opens)?;
     tokio::select! {
         () = accept(&listener, |_| page.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,

@@ -71,6 +71,9 @@ pub(super) fn check(
     for note in &class.notes {
         eprintln!("glassraft: {}", printable(&note.to_string()));
     }
+    if class.has_guessed_names {
+        eprintln!("glassraft: {}", hand_ins::ENCODING_ADVICE);
+    }
     let ((is_solved, spreadsheet), gradebook) = match task {
         Some(source) if is_assignment(source.text()) => {
             let assignment =

@@ -2,8 +2,7 @@
 
 use anyhow::{Context as _, anyhow, ensure};
 use clap::ArgMatches;
-use glassraft_assignments::Points;
-use glassraft_assignments::homework::{Export, Policy, Results};
+use glassraft_assignments::homework::{Export, Policy, Results, ScaleError};
 
 use crate::arguments::value;
 use crate::hand_ins;
@@ -47,13 +46,17 @@ impl Target {
                 printable(named.as_deref().unwrap_or(title))
             ),
         })?;
+        let policy = Policy {
+            out_of,
+            zero_missing,
+        };
+        export
+            .check_scale(column, policy)
+            .map_err(|error| refusal(&error))?;
         Ok(Some(Self {
             export,
             column,
-            policy: Policy {
-                out_of,
-                zero_missing,
-            },
+            policy,
         }))
     }
 
@@ -62,7 +65,7 @@ impl Target {
         let filled = self
             .export
             .fill(self.column, results, self.policy)
-            .map_err(|reason| anyhow!("{reason}"))?;
+            .map_err(|error| refusal(&error))?;
         for note in &filled.notes {
             eprintln!("glassraft: {}", printable(&note.to_string()));
         }
@@ -71,12 +74,16 @@ impl Target {
         }
         // The warning comes last, so that long lists of names do not push it out of sight.
         if let Some(warning) = &filled.warning {
-            let points = filled
-                .other_maximum
-                .map_or("POINTS".to_owned(), |most| Points(most).to_string());
             eprintln!("glassraft: warning: {warning}");
-            eprintln!("glassraft: To scale the marks, use --out-of {points}.");
         }
         Ok(filled.bytes)
     }
+}
+
+fn refusal(error: &ScaleError) -> anyhow::Error {
+    let advice = match error {
+        ScaleError::NoPoints(_) => "",
+        ScaleError::UnknownMaximum(_) => " To enter it, use --out-of POINTS.",
+    };
+    anyhow!("{}{advice}", error.wording())
 }

@@ -41,7 +41,7 @@ or folder from a learning platform; `-' reads standard input. For an assignment,
 single task, each link gets one of these verdicts:
   solved  The run reaches all the goals.
   open    The run does not reach them, or there is no link. The note says what is missing.
-  copy    Another student has handed in the same run on an earlier line.
+  copy    Another student has handed in the same run. Both rows get this verdict, and no credit until you decide.
   error   The link is damaged, belongs to another task, or does not start from the task's setup.";
 
 const NOTES: &str = "\
@@ -107,7 +107,7 @@ fn check_arguments() -> Vec<Arg> {
     ];
     let filling = [
         option("gradebook-column", "COLUMN").help("Fill the column with this heading, letter or number. The default is the one with the assignment's title."),
-        option("out-of", "POINTS").help("Scale the marks in the gradebook, so that perfect work earns this many points."),
+        option("out-of", "POINTS").help("Scale the marks in the gradebook, so that perfect work earns this many points. The default is the column's maximum, if the file gives one."),
         switch("zero-missing").help("Enter 0 in the gradebook for students without a link, if their cells are empty."),
     ];
     arguments.extend(filling.map(|it| it.help_heading("Filling a gradebook")));

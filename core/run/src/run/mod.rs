@@ -6,6 +6,7 @@ mod inbox;
 mod key_history;
 mod kubernetes_work;
 mod memo;
+mod passwords;
 mod raft_step;
 mod recording;
 mod search;
@@ -16,6 +17,7 @@ pub use allowance::{Allowance, RunLimit};
 pub use inbox::ProgramUpdate;
 pub use key_history::{KeyHistory, KeyVersion, MAX_KEY_VERSIONS};
 pub use memo::Memos;
+pub use passwords::{PasswordFilter, filter_password};
 pub use raft_step::{MAX_RAFT_LOOK_BACK, RaftStep, RaftStepTracker, RaftTrigger};
 pub use recording::{Receipt, RecordedAction, Recording};
 pub use search::{SEARCH_LIMIT_US, Search, SearchProgress};
@@ -66,6 +68,7 @@ pub struct Run {
     inbox: Inbox,
     memos: Memos,
     allowance: Option<Box<dyn Allowance>>,
+    password_filter: Option<Box<dyn PasswordFilter>>,
     /// The limit that has held the run back, until it is taken.
     met_limit: Option<RunLimit>,
 }
@@ -97,6 +100,7 @@ impl Run {
             inbox: Inbox::default(),
             memos: Memos::new(),
             allowance: None,
+            password_filter: None,
             met_limit: None,
             receipts: Vec::new(),
             action_count: 0,
@@ -115,9 +119,12 @@ impl Run {
     ///
     /// # Errors
     /// The action is not possible now. Nothing has changed.
-    pub fn act(&mut self, action: Action) -> Result<Option<RequestId>, ActionError> {
+    pub fn act(&mut self, mut action: Action) -> Result<Option<RequestId>, ActionError> {
         if self.action_count >= MAX_ACTIONS {
             return Err(ActionError::TooManyActions(MAX_ACTIONS));
+        }
+        if let Some(filter) = &mut self.password_filter {
+            filter_password(&mut action, &mut **filter);
         }
         let recorded = RecordedAction {
             step: self.world.steps(),
@@ -252,6 +259,11 @@ impl Run {
     /// Limits the run from now on, or lifts its limits. What it has recorded so far stays, and its copies have no limits.
     pub fn set_allowance(&mut self, allowance: Option<Box<dyn Allowance>>) {
         self.allowance = allowance;
+    }
+
+    /// Replaces the passwords in all later actions before they are recorded or carried out.
+    pub fn set_password_filter(&mut self, filter: Box<dyn PasswordFilter>) {
+        self.password_filter = Some(filter);
     }
 
     /// Whether the run has used up the time or the steps of its allowance. A loop that waits for a later time has to end then.
@@ -461,6 +473,7 @@ impl Run {
             inbox: Inbox::default(),
             memos: Memos::new(),
             allowance: None,
+            password_filter: None,
             met_limit: None,
             receipts: Vec::new(),
             action_count: self.action_count,

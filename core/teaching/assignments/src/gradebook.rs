@@ -298,7 +298,7 @@ impl Gradebook {
             }
         }
         let person = self.owners.person(self.rows.len());
-        let likeness = self.seen[index].add(person, review.recording(), judge);
+        let likeness = self.seen[index].add(self.rows.len(), person, review.recording(), judge);
         // A student's repetition of their own run needs no note, because the row already says that they have handed in twice.
         let telling = likeness
             .filter(|it| !matches!(it, Likeness::Repeated(_)) && person.names().next().is_some());
@@ -346,5 +346,15 @@ impl Marker for Gradebook {
         let marked = replayed.map(|review| self.conclude_task(&mut current, review));
         current.end_part(marked);
         self.current = Some(current);
+    }
+
+    fn compare_rows(&mut self) {
+        for (part, seen) in self.seen.iter().enumerate() {
+            for (row, likeness) in seen.twins() {
+                if self.owners.person(row).names().next().is_some() {
+                    self.rows[row].note_on(part, &likeness.to_string());
+                }
+            }
+        }
     }
 }

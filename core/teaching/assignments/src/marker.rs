@@ -17,6 +17,9 @@ pub(crate) trait Marker {
 
     /// Marks the piece of work whose replay has ended or failed.
     fn end_replay(&mut self, replayed: Result<&Review, String>);
+
+    /// Notes in each row whether another student has handed in the same run. This is called once, when all rows are there.
+    fn compare_rows(&mut self);
 }
 
 /// Marks until `over_budget` returns true. Returns whether all rows are done.
@@ -29,7 +32,9 @@ pub(crate) fn advance(marker: &mut impl Marker, mut over_budget: impl FnMut() ->
                 Err(reason) => marker.end_replay(Err(reason)),
             }
         }
-        if over_budget() {
+        if marker.is_done() {
+            marker.compare_rows();
+        } else if over_budget() {
             break;
         }
     }

@@ -68,6 +68,8 @@ pub enum Notice {
     AttemptTooLong,
     /// The connection to the process that runs the cluster was lost.
     Disconnected,
+    /// The process shows its cluster only to holders of the token, which this tab lacks.
+    TokenMissing,
     /// The connection to the process that counts the votes of a class was lost.
     ClassDisconnected,
     /// The browser did not open the speaker's window.

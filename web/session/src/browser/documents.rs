@@ -21,7 +21,7 @@ extern "C" {
     pub(super) async fn load() -> Result<JsValue, JsValue>;
 
     #[wasm_bindgen(catch, method)]
-    fn begin(this: &Module, encoding: Option<&str>) -> Result<Files, JsValue>;
+    fn begin(this: &Module, encoding: Option<&str>, locale: &str) -> Result<Files, JsValue>;
 
     #[wasm_bindgen(catch, method)]
     fn add(this: &Files, path: &str, bytes: &Uint8Array) -> Result<(), JsValue>;
@@ -31,6 +31,26 @@ extern "C" {
 
     #[wasm_bindgen(catch, method)]
     fn finish(this: &Files) -> Result<String, JsValue>;
+
+    type Locale;
+
+    #[wasm_bindgen(catch, constructor, js_namespace = Intl)]
+    fn new(tag: &str) -> Result<Locale, JsValue>;
+
+    #[wasm_bindgen(method)]
+    fn maximize(this: &Locale) -> Locale;
+
+    #[wasm_bindgen(method, getter, js_name = baseName)]
+    fn base_name(this: &Locale) -> String;
+}
+
+/// The browser's language with its most likely region, such as `ja-Jpan-JP` for `ja`.
+fn locale() -> String {
+    let language = gloo::utils::window()
+        .navigator()
+        .language()
+        .unwrap_or_default();
+    Locale::new(&language).map_or(language, |known| known.maximize().base_name())
 }
 
 pub enum OpenError {
@@ -53,7 +73,7 @@ pub async fn open_documents(
     }
     let refused = |error: JsValue| OpenError::Refused(error_text(&error));
     let module = Module::from(load().await.map_err(|_| OpenError::NotLoaded)?);
-    let files = module.begin(encoding).map_err(refused)?;
+    let files = module.begin(encoding, &locale()).map_err(refused)?;
     for file in chosen {
         let added = match read(file).await {
             Ok(bytes) => files.add(&file.path, &bytes),

@@ -24,6 +24,11 @@ pub fn is_saved_run() -> bool {
     has_mark("meta[name=\"glassraft-live\"][data-saved]")
 }
 
+/// Whether the process that serves the app shows its cluster or run only to holders of the token.
+pub fn needs_token() -> bool {
+    has_mark("meta[name=\"glassraft-live\"][data-private]")
+}
+
 /// The command line of the program that runs on the nodes of that cluster, if it is a student's.
 pub fn live_program() -> Option<String> {
     let mark = document().query_selector("meta[name=\"glassraft-live\"]");
@@ -36,7 +41,7 @@ pub(crate) fn is_served_for_class() -> bool {
     has_mark("meta[name=\"glassraft-class\"]")
 }
 
-/// The token with which the user may act on the cluster; `None` for a saved run. It is removed from the address, so that
+/// The token with which the user may act on the cluster, or see a private one. It is removed from the address, so that
 /// a copied address does not contain it.
 pub fn live_token() -> Option<String> {
     let location = window().location();
@@ -47,9 +52,6 @@ pub fn live_token() -> Option<String> {
             let address = format!("{path}{}", with_own_language(&fragment()));
             let _refused = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
         }
-    }
-    if is_saved_run() {
-        return None;
     }
     stored_in_tab(TOKEN_KEY)
 }

@@ -54,7 +54,7 @@ pub use language::{choose_language, languages, set_language};
 pub use layout::{is_desk, use_desk, use_phone};
 pub use live::{
     Connection, from_json, get_live, is_saved_run, is_served_live, live_program, live_token,
-    post_live,
+    needs_token, post_live,
 };
 pub use mirror::Mirror;
 pub use modal::{is_closed_by_user, use_modal};

@@ -75,11 +75,6 @@ pub(super) async fn serve(
         access.addresses = listed_addresses(&clients).await?;
         clients = logged_in(&access, &mut routes).await?;
     }
-    if !address.ip().is_loopback() && !access.hides_values() {
-        eprintln!(
-            "glassraft: anyone who can reach the app can read the cluster's values; use --keys-only to hide them"
-        );
-    }
     let setup = Setup {
         nodes: u8::try_from(clients.len())?.min(MAX_NODES),
         ..Setup::default()
@@ -93,8 +88,13 @@ pub(super) async fn serve(
         run_line(&etcdctl, &required, &headers, &uri, line).await
     };
     let lab = Router::new().route("/lab", post(run));
-    let service = app_routes::files(feed, token, Followed::Cluster).merge(lab);
-    app_routes::print_addresses(String::new(), listener.local_addr()?, token)?;
+    let service = app_routes::files(feed, token, Followed::RealCluster).merge(lab);
+    app_routes::print_addresses(
+        String::new(),
+        listener.local_addr()?,
+        token,
+        Followed::RealCluster,
+    )?;
     tokio::select! {
         () = accept(&listener, |_| service.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,

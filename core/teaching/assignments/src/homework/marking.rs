@@ -283,10 +283,9 @@ impl Marking {
         let judge = review.judge();
         let (student, _) = self.hand_in(self.rows.len());
         let person = Rc::new(Person::new(student.line, &student.name, &student.identity));
-        let likeness = self.seen.add(&person, review.recording(), judge);
-        if let Some(copy @ Likeness::Copy(_)) = likeness {
-            return Finding::without_run(Verdict::Copy, copy);
-        }
+        let likeness = self
+            .seen
+            .add(self.rows.len(), &person, review.recording(), judge);
         let student_actions: Vec<&str> = judge
             .counted_actions()
             .iter()
@@ -305,8 +304,7 @@ impl Marking {
         Finding {
             verdict,
             actions: Some(student_actions.len()),
-            credit: (!matches!(likeness, Some(Likeness::Namesake(_))))
-                .then(|| judge.credit().share_of(100)),
+            credit: Some(judge.credit().share_of(100)),
             note: notes.join("; "),
         }
     }
@@ -328,5 +326,18 @@ impl Marker for Marking {
     fn end_replay(&mut self, replayed: Result<&Review, String>) {
         let found = replayed.map_or_else(Finding::error, |review| self.conclude(review));
         self.add_row(&found);
+    }
+
+    fn compare_rows(&mut self) {
+        for (index, likeness) in self.seen.twins() {
+            let row = &mut self.rows[index];
+            self.credits[index] = None;
+            if matches!(likeness, Likeness::Copy(_)) {
+                // The teacher decides on the credit, and needs to know what the run would earn.
+                row.note = format!("{}: {}", row.verdict.name(), row.note);
+                row.verdict = Verdict::Copy;
+            }
+            row.note += &format!("; {likeness}");
+        }
     }
 }

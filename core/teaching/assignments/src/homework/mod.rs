@@ -13,7 +13,7 @@ mod row;
 
 pub use marking::Marking;
 pub use reading::{
-    Content, Document, Overrides, Roster, Student, attachment, is_named_by_platform,
+    Content, Document, Overrides, Roster, Student, attachment, guessed_names, is_named_by_platform,
 };
-pub use reading::{Earned, Export, Filled, Policy, Results, date_of};
+pub use reading::{Earned, Export, Filled, Policy, Results, ScaleError, date_of};
 pub use row::{Row, Verdict};

@@ -7,7 +7,7 @@ pub enum Verdict {
     Solved,
     /// The run does not reach all goals, or nothing was handed in.
     Open,
-    /// Another student has handed in the same run on an earlier line.
+    /// Another student has handed in the same run.
     Copy,
     /// The link cannot be judged.
     Error,

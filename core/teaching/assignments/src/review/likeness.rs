@@ -14,7 +14,7 @@ use super::person::{Person, Sameness};
 /// The number of actions at the beginning of a run that are compared with those of others.
 const MAX_COMPARED_ACTIONS: usize = 100;
 
-/// How a run resembles an earlier one.
+/// How a run resembles another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Likeness {
     /// Another student has handed in the same run on this line.
@@ -71,11 +71,15 @@ impl fmt::Display for Likeness {
 /// An action in the tree of beginnings: the run's seed, the number of the action before it, its time and its text.
 type Step = (u64, usize, Micros, String);
 
-/// The runs of one task that were judged so far, each with the first student who handed it in.
+/// The runs of one task that were judged so far, each with the students who handed it in.
 #[derive(Debug, Default)]
 pub struct SeenRuns {
     model: Option<String>,
-    whole: BTreeMap<String, Rc<Person>>,
+    /// The place in `holders` of each run.
+    whole: BTreeMap<String, usize>,
+    holders: Vec<Vec<Rc<Person>>>,
+    /// For each hand-in, its row, its student and the place of its run.
+    hand_ins: Vec<(usize, Rc<Person>, usize)>,
     /// The tree of beginnings, in which each step has a number, from 1.
     beginnings: BTreeMap<Step, (usize, Rc<Person>)>,
 }
@@ -86,9 +90,11 @@ impl SeenRuns {
         self.model = fingerprint(recording, judge);
     }
 
-    /// Remembers a run, and says how it resembles an earlier one.
+    /// Remembers the run of a row, and says how it resembles an earlier one. Whether another student has the very same run is only known
+    /// at the end, from [`Self::twins`].
     pub fn add(
         &mut self,
+        row: usize,
         person: &Rc<Person>,
         recording: &Recording,
         judge: &Judge,
@@ -97,16 +103,40 @@ impl SeenRuns {
         if judge.counted_actions().is_empty() {
             return None;
         }
-        if let Some(first) = self.whole.get(&own) {
-            return Some(match first.sameness(person) {
-                Sameness::Same => Likeness::Repeated(first.line()),
-                Sameness::Unsure => Likeness::Namesake(first.line()),
-                Sameness::Different => Likeness::Copy(first.line()),
-            });
-        }
         let model = (self.model.as_ref() == Some(&own)).then_some(Likeness::Model);
-        self.whole.insert(own, Rc::clone(person));
-        model.or(self.add_beginning(person, recording.seed, judge))
+        let place = *self.whole.entry(own).or_insert(self.holders.len());
+        if place == self.holders.len() {
+            self.holders.push(Vec::new());
+        }
+        let earlier = &self.holders[place];
+        let is_new = earlier.is_empty();
+        let repeated = earlier
+            .iter()
+            .find(|other| other.sameness(person) == Sameness::Same);
+        let repeated = repeated.map(|other| Likeness::Repeated(other.line()));
+        self.holders[place].push(Rc::clone(person));
+        self.hand_ins.push((row, Rc::clone(person), place));
+        let beginning = is_new.then(|| self.add_beginning(person, recording.seed, judge));
+        repeated.or(model).or(beginning.flatten())
+    }
+
+    /// The rows whose run another student has, or may have, handed in too. Nothing tells who copied, so their order does not matter.
+    pub fn twins(&self) -> impl Iterator<Item = (usize, Likeness)> {
+        self.hand_ins.iter().filter_map(|(row, person, place)| {
+            let line_of = |wanted: Sameness| {
+                let mut holders = self.holders[*place].iter();
+                Some(
+                    holders
+                        .find(|other| other.sameness(person) == wanted)?
+                        .line(),
+                )
+            };
+            let copy = line_of(Sameness::Different).map(Likeness::Copy);
+            Some((
+                *row,
+                copy.or_else(|| line_of(Sameness::Unsure).map(Likeness::Namesake))?,
+            ))
+        })
     }
 
     fn add_beginning(&mut self, person: &Rc<Person>, seed: u64, judge: &Judge) -> Option<Likeness> {

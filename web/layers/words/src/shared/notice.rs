@@ -62,6 +62,7 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
         Notice::LessonChanged => texts::notice::lesson_changed().into(),
         Notice::AnswerFirst => texts::notice::answer_first().into(),
         Notice::HowToStopPresenting => texts::notice::how_to_stop_presenting().into(),
+        Notice::TokenMissing => texts::notice::token_missing().into(),
         Notice::Disconnected => texts::notice::disconnected().into(),
         Notice::ClassDisconnected => texts::notice::phones_disconnected().into(),
         Notice::WindowBlocked => texts::speaker::blocked().into(),

@@ -27,7 +27,14 @@ impl Store {
 
     /// Connects to the process. `done` gets the store when the run has arrived.
     pub fn open_live(done: impl FnOnce(Self) + 'static) {
-        let may_act = browser::live_token().is_some();
+        let token = browser::live_token();
+        let may_act = token.is_some() && !browser::is_saved_run();
+        let refusal = if token.is_none() && browser::needs_token() {
+            Notice::TokenMissing
+        } else {
+            Notice::Disconnected
+        };
+        let path = format!("live?token={}", token.unwrap_or_default());
         let opened = Rc::new(RefCell::new(None::<Self>));
         let done = RefCell::new(Some(done));
         let open = Rc::new({
@@ -51,11 +58,11 @@ impl Store {
                 }
             }
         };
-        let _open = browser::connect("live", on_text, move || {
+        let _open = browser::connect(&path, on_text, move || {
             let known = opened.borrow().clone();
             match known {
                 Some(store) => store.send(SessionCommand::ShowNotice(Notice::Disconnected)),
-                None => open(new_session(Some(Notice::Disconnected))),
+                None => open(new_session(Some(refusal.clone()))),
             }
         });
     }

@@ -25,7 +25,7 @@ pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
                 </p>
             }
             if !is_stored(work) { <p class="problem" role="alert">{ texts::assignment::not_stored() }</p> }
-            { link_to_hand_in(work.to_fragment(), "glassraft-assignment.txt", Weight::primary_if(lacking.is_empty())) }
+            { link_to_hand_in(work.to_fragment(), &format!("{}.txt", Work::FILE_STEM), Weight::primary_if(lacking.is_empty())) }
         </section>
     }
 }

@@ -34,21 +34,13 @@ struct Opened {
 impl Opened {
     fn fill(&self, column: usize, results: &Results) -> Result<Filled, String> {
         let typed = Some(self.out_of.trim()).filter(|text| !text.is_empty());
-        let zero_missing = self.zero_missing;
-        typed
-            .map(Policy::read_points)
-            .transpose()
-            .and_then(|out_of| {
-                self.export.fill(
-                    column,
-                    results,
-                    Policy {
-                        out_of,
-                        zero_missing,
-                    },
-                )
-            })
-            .map_err(|reason| told(&reason))
+        let out_of = typed.map(Policy::read_points).transpose();
+        let policy = Policy {
+            out_of: out_of.map_err(|reason| told(&reason))?,
+            zero_missing: self.zero_missing,
+        };
+        let filled = self.export.fill(column, results, policy);
+        filled.map_err(|error| told(&error.wording()))
     }
 
     fn on<T: 'static>(
@@ -168,19 +160,11 @@ fn controls(opened: &Opened, filled: Option<&Filled>, state: &Lasting<State>) ->
     });
     let onchange = opened.on(state, |book, _: Event| book.zero_missing ^= true);
     let placeholder = filled.map(|file| words::course::points(Points(file.out_of)));
-    let offer = filled.and_then(|file| file.other_maximum).map(|most| {
-        let onclick = opened.on(state, move |book, _: MouseEvent| {
-            book.out_of = Points(most).to_string();
-        });
-        html! { <Button test_id="gradebook-scale" label={homework::use_maximum()} {onclick} /> }
-    });
     html! {
         <div class="button-row gradebook-policy">
             <label>{ homework::scale_to() }
                 <input data-testid="gradebook-out-of" inputmode="decimal" size="5" value={opened.out_of.clone()} {placeholder} {oninput} />
             </label>
-            // The fragment holds the place, so the field is not rebuilt and keeps the focus when the offer goes.
-            <>{ offer }</>
             <label class="ticked">
                 <input type="checkbox" data-testid="gradebook-zeros" checked={opened.zero_missing} {onchange} />
                 { homework::zero_missing() }

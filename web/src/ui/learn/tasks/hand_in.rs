@@ -30,17 +30,14 @@ pub(super) fn HandIn(props: &TaskProps) -> Html {
 }
 
 /// A link with buttons that save and copy it. `None` stands for work that is too long for a link.
-pub(crate) fn link_to_hand_in(
-    fragment: Option<String>,
-    file_name: &'static str,
-    weight: Weight,
-) -> Html {
+pub(crate) fn link_to_hand_in(fragment: Option<String>, file_name: &str, weight: Weight) -> Html {
     let Some(link) = fragment.map(|it| browser::address_with(&it)) else {
         return html! { <p class="problem">{ texts::tasks::hand_in_too_long() }</p> };
     };
     let line = format!("{link}\n");
+    let file_name = file_name.to_owned();
     let save = Callback::from(move |_: MouseEvent| {
-        browser::download(file_name, "text/plain", line.as_bytes());
+        browser::download(&file_name, "text/plain", line.as_bytes());
     });
     let copied = link.clone();
     html! {

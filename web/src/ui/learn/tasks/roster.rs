@@ -18,8 +18,8 @@ use crate::texts;
 use crate::ui::shared::kept_state::{Lasting, use_lasting};
 use crate::ui::shared::widgets::{Button, Problem, Select, Weight};
 
-/// The encodings in which spreadsheets save CSV files.
-const ENCODINGS: [&str; 11] = [
+/// The encodings in which spreadsheets save CSV files, and the code pages in which Windows names the files in an archive.
+const ENCODINGS: [&str; 20] = [
     "windows-1252",
     "GBK",
     "Shift_JIS",
@@ -30,6 +30,15 @@ const ENCODINGS: [&str; 11] = [
     "windows-1254",
     "windows-1257",
     "macintosh",
+    "cp437",
+    "cp720",
+    "cp737",
+    "cp775",
+    "cp850",
+    "cp852",
+    "cp857",
+    "cp862",
+    "cp866",
     "UTF-8",
 ];
 

@@ -53,6 +53,7 @@ pub(super) fn read(document: &Document, overrides: &Overrides) -> Result<Roster,
             encoding = encoding.clone()
         );
         roster.notes.insert(0, note);
+        roster.students.iter_mut().for_each(Student::distrust_name);
     }
     Ok(roster)
 }

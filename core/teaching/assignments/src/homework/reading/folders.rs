@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_base::wording;
+use glassraft_base::{Wording, wording};
 
 use crate::review::Name;
+use crate::work::Work;
 
 use super::document::{Content, Document, Overrides};
 use super::platforms::{self, OwnFile, Owner};
@@ -57,11 +58,9 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
             .strip_suffix('/')
             .zip(document.guessed_encoding.clone())
         {
-            roster.notes.push(wording!(
-                "The file names in {archive} are not Unicode, so they were read as {encoding}.",
-                archive = printable(archive),
-                encoding = encoding
-            ));
+            roster.notes.push(guessed_names(archive, encoding));
+            let named_after_files = roster.students.iter_mut().filter(|it| it.source == ENTRIES);
+            named_after_files.for_each(Student::distrust_name);
         }
     }
     let files = Vec::from_iter(entries.iter().flat_map(Entry::files));
@@ -84,6 +83,33 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
         unreadable = unreadable
     ));
     Ok(roster)
+}
+
+/// The note that the encoding of the names in an archive had to be guessed.
+#[must_use]
+pub fn guessed_names(archive: &str, encoding: String) -> Wording {
+    wording!(
+        "The file names in {archive} are not Unicode, so they were read as {encoding}.",
+        archive = printable(archive),
+        encoding = encoding
+    )
+}
+
+/// The student whom an entry is about, if no platform has named it. A file that keeps the name which the app gave it says nothing about
+/// its student, so the name in its link counts.
+fn student_of(entry: &Entry<'_>) -> String {
+    let typed = || {
+        entry
+            .links
+            .iter()
+            .find_map(|link| Work::from_fragment(link)?.ok())
+    };
+    let work = entry
+        .stem()
+        .starts_with(Work::FILE_STEM)
+        .then(typed)
+        .flatten();
+    work.as_ref().map_or(entry.stem(), Work::student).to_owned()
 }
 
 fn own_file(entry: &Entry<'_>) -> Option<OwnFile> {
@@ -142,7 +168,7 @@ impl Reader<'_> {
             } else {
                 self.roster.append(
                     single(
-                        entry.stem(),
+                        &student_of(entry),
                         vec![("File", entry.path.to_owned())],
                         work(entry),
                     ),

@@ -14,6 +14,7 @@ mod document;
 mod export;
 mod file;
 mod folders;
+mod garbled;
 mod grid;
 mod headings;
 mod html;
@@ -31,7 +32,8 @@ mod vocabulary;
 mod wrapping;
 
 pub use document::{Content, Document, Overrides};
-pub use export::{Earned, Export, Filled, Policy, Results};
+pub use export::{Earned, Export, Filled, Policy, Results, ScaleError};
+pub use folders::guessed_names;
 pub use platforms::{attachment, date_of, is_named_by_platform};
 pub use roster::{Roster, Student};
 
@@ -51,7 +53,9 @@ impl Roster {
     /// The files contain no links or exceed a limit, or a table lacks a row or a column that the teacher has chosen.
     pub fn from_documents(documents: &[Document], overrides: &Overrides) -> Result<Self, String> {
         let mut roster = folders::read(documents, overrides)?;
+        garbled::confirm_by_links(&mut roster);
         joining::join(&mut roster);
+        garbled::spare_students_without_link(&mut roster);
         roster.check_size()?;
         if roster.students.iter().any(|it| !it.links.is_empty()) {
             return Ok(roster);

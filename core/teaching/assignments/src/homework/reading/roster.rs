@@ -31,6 +31,8 @@ pub struct Roster {
     pub notes: Vec<Wording>,
     /// The delimiter of the input's table, or a comma if it has none.
     pub delimiter: u8,
+    /// Whether a name may be garbled, because its encoding had to be guessed.
+    pub has_guessed_names: bool,
 }
 
 /// The rows, files and folders of one person. Someone whose rows cannot be joined with certainty appears twice.
@@ -48,6 +50,10 @@ pub struct Student {
     pub problem: Option<String>,
     /// The lines of the hand-ins that may be this student's, too.
     pub(super) may_be: Vec<usize>,
+    /// Whether the name is not ASCII, and was read in an encoding that had to be guessed.
+    pub(super) may_be_garbled: bool,
+    /// Whether a garbled name may have kept a hand-in from being joined with this student.
+    pub(super) may_be_misread: bool,
     /// Whether the input has a class list that lacks this student.
     pub is_unlisted: bool,
     /// When the work was handed in, if the platform says so.
@@ -65,6 +71,8 @@ impl Student {
             links,
             problem: None,
             may_be: Vec::new(),
+            may_be_garbled: false,
+            may_be_misread: false,
             is_unlisted: false,
             date: None,
             source: 0,
@@ -75,9 +83,18 @@ impl Student {
     #[must_use]
     pub fn doubt(&self) -> Option<String> {
         let lines = Vec::from_iter(self.may_be.iter().map(usize::to_string)).join(" or ");
-        (!lines.is_empty()).then(|| {
-            format!("no link was found, but the one on line {lines} may be this student's")
-        })
+        if !lines.is_empty() {
+            return Some(format!(
+                "no link was found, but the one on line {lines} may be this student's"
+            ));
+        }
+        let misread = "no link was found, but one under a garbled name may be this student's; choose the encoding and check again";
+        self.may_be_misread.then(|| misread.to_owned())
+    }
+
+    /// Notes that the name was read in an encoding that had to be guessed.
+    pub(super) fn distrust_name(&mut self) {
+        self.may_be_garbled = !self.name.is_ascii();
     }
 
     pub(super) fn label(&self) -> Wording {
@@ -96,6 +113,7 @@ impl Roster {
             students: Vec::new(),
             notes: Vec::new(),
             delimiter: b',',
+            has_guessed_names: false,
         }
     }
 

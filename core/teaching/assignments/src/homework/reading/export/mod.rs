@@ -8,6 +8,7 @@ use glassraft_base::{Wording, wording};
 
 use crate::review::Dialect;
 
+use super::garbled::may_be_among;
 use super::identity::Identity;
 use super::joining::renamed;
 use super::matching::Matching;
@@ -16,8 +17,8 @@ use super::roster::{Roster, listed, quoted};
 
 pub use file::Export;
 use file::hundredths;
-pub use scale::Policy;
 use scale::Scale;
+pub use scale::{Policy, ScaleError};
 
 /// What a student of a [`Roster`] has earned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,8 +52,6 @@ pub struct Filled {
     pub warning: Option<Wording>,
     /// The hundredths that perfect work earns.
     pub out_of: u32,
-    /// The column's maximum, if the file gives one to which the marks could still be scaled.
-    pub other_maximum: Option<u32>,
     /// Whether [`Policy::zero_missing`] would fill further cells.
     pub has_gaps: bool,
 }
@@ -121,16 +120,24 @@ impl Cases {
 }
 
 impl Export {
+    /// Checks, before any marking, that a column can be filled.
+    ///
+    /// # Errors
+    /// See [`Self::fill`].
+    pub fn check_scale(&self, column: usize, policy: Policy) -> Result<(), ScaleError> {
+        Scale::new(self, column, None, policy.out_of).map(drop)
+    }
+
     /// Enters the marks of those students who are certain to have a row.
     ///
     /// # Errors
-    /// The column does not take points.
+    /// The column does not take points, or neither the file nor the teacher says what it is out of.
     pub fn fill(
         &self,
         column: usize,
         results: &Results,
         policy: Policy,
-    ) -> Result<Filled, Wording> {
+    ) -> Result<Filled, ScaleError> {
         let scale = Scale::new(self, column, results.out_of, policy.out_of)?;
         let dialect = self.dialect(column);
         let mut cases = Cases::default();
@@ -188,9 +195,6 @@ impl Export {
             notes,
             warning: scale.warning(),
             out_of: scale.out_of,
-            other_maximum: scale
-                .maximum
-                .filter(|most| ![0, scale.out_of].contains(most)),
             has_gaps,
         })
     }
@@ -219,6 +223,7 @@ impl Export {
                 .filter(is_unplaced)
                 .map(|row| student(row).label()),
         );
+        let strays = Vec::from_iter((0..rows.len()).filter(is_unplaced).map(student));
         let mut all = Vec::new();
         for (row, in_book) in self.class.students.iter().enumerate() {
             let own: Vec<usize> = matching
@@ -263,6 +268,7 @@ impl Export {
                 Some(other) if is_open(results.earned[other - count]) => Earned::Undecided,
                 Some(other) => results.earned[other - count],
                 None if doubts[row].iter().any(is_unplaced) => Earned::Undecided,
+                None if may_be_among(in_book, strays.iter().copied()) => Earned::Undecided,
                 None => Earned::Missing,
             });
         }

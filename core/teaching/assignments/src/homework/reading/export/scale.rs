@@ -11,13 +11,13 @@ use super::file::{Export, hundredths};
 /// The most points to which a teacher can scale the marks.
 const MAX_POINTS: u32 = 10_000;
 
-/// What a solved single task earns by itself.
+/// One point in hundredths, which is also the share of a solved single task.
 const ONE_POINT: u32 = 100;
 
 /// How the teacher wants a gradebook to be filled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Policy {
-    /// The hundredths that perfect work earns, if the marks are to be scaled.
+    /// The hundredths that perfect work earns; `None` for the column's maximum.
     pub out_of: Option<u32>,
     /// Whether students without a link get 0 in their empty cells.
     pub zero_missing: bool,
@@ -48,16 +48,40 @@ impl Policy {
     }
 }
 
+/// Why no marks can go into a column, whose heading each variant has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ScaleError {
+    /// The column holds something else, such as letter grades.
+    NoPoints(String),
+    /// The teacher has to say what the column is out of.
+    UnknownMaximum(String),
+}
+
+impl ScaleError {
+    /// What the teacher is told.
+    #[must_use]
+    pub fn wording(&self) -> Wording {
+        match self {
+            Self::NoPoints(heading) => wording!(
+                "The column {column} does not take points.",
+                column = quoted(heading)
+            ),
+            Self::UnknownMaximum(heading) => wording!(
+                "The file does not say how many points the column {column} is out of. Look that number up on your platform, and enter it. Moodle's default is 100, and it imports points even into a column of percentages.",
+                column = quoted(heading)
+            ),
+        }
+    }
+}
+
 /// What perfect work is worth, in hundredths.
 pub(super) struct Scale {
     /// Full marks in the assignment; `None` for a single task.
     own: Option<u32>,
     /// Full marks in the gradebook's column, if the file gives them.
-    pub(super) maximum: Option<u32>,
+    maximum: Option<u32>,
     /// Full marks on the scale of the marks that are entered.
     pub(super) out_of: u32,
-    is_chosen: bool,
-    shows_percent: bool,
 }
 
 fn amount(points: u32) -> Wording {
@@ -78,14 +102,9 @@ impl Scale {
         column: usize,
         own: Option<u32>,
         chosen: Option<u32>,
-    ) -> Result<Self, Wording> {
+    ) -> Result<Self, ScaleError> {
         let heading = book.heading(column);
-        let no_points = || {
-            wording!(
-                "The column {column} does not take points.",
-                column = quoted(heading)
-            )
-        };
+        let no_points = || ScaleError::NoPoints(heading.to_owned());
         let maximum = book
             .maximum(column)
             .map(|text| hundredths(&without_grouping(text)).ok_or_else(no_points))
@@ -95,17 +114,18 @@ impl Scale {
             .students
             .iter()
             .map(|student| book.cell(student.line, column));
+        let shows_percent =
+            platforms::is_percentage(heading) || cells.any(|cell| cell.ends_with('%'));
+        // A column for extra credit has a maximum of 0. Only out of 100 does a number mean the same as points and as a percentage.
+        let certain =
+            maximum.filter(|most| *most > 0 && (!shows_percent || *most == 100 * ONE_POINT));
+        let out_of = chosen
+            .or(certain)
+            .ok_or_else(|| ScaleError::UnknownMaximum(heading.to_owned()))?;
         Ok(Self {
             own,
             maximum,
-            // A column for extra credit has a maximum of 0, of which every share would be nothing.
-            out_of: chosen
-                .or(own)
-                .or(maximum.filter(|most| *most > 0))
-                .unwrap_or(ONE_POINT),
-            is_chosen: chosen.is_some(),
-            shows_percent: platforms::is_percentage(heading)
-                || cells.any(|cell| cell.ends_with('%')),
+            out_of,
         })
     }
 
@@ -130,29 +150,11 @@ impl Scale {
 
     /// Why perfect work may not get full marks on the platform.
     pub(super) fn warning(&self) -> Option<Wording> {
-        let full = amount(self.out_of);
-        Some(match self.maximum {
-            // Only out of 100 does a number mean the same as points and as a percentage.
-            _ if self.shows_percent && self.maximum != Some(100 * ONE_POINT) => wording!(
-                "The column shows percentages, and perfect work earns {full}. Check whether your platform imports that as a percentage or, like Moodle, as points.",
-                full = full
-            ),
-            Some(most) if most == self.out_of => return None,
-            Some(most) if self.own == Some(self.out_of) => wording!(
-                "The column is out of {most}, but the assignment is out of {full}. The marks were not scaled.",
-                most = amount(most),
-                full = full
-            ),
-            Some(most) => wording!(
-                "The column is out of {most}, but perfect work earns {full}.",
-                most = amount(most),
-                full = full
-            ),
-            None if self.is_chosen => return None,
-            None => wording!(
-                "Perfect work earns {full}, but no maximum was found for the column. Look it up on your platform; Moodle's default is 100.",
-                full = full
-            ),
-        })
+        let most = self.maximum.filter(|most| *most != self.out_of)?;
+        Some(wording!(
+            "The column is out of {most}, but perfect work earns {full}.",
+            most = amount(most),
+            full = amount(self.out_of)
+        ))
     }
 }

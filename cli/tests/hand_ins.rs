@@ -40,8 +40,8 @@ fn check_in(locale: &str, bytes: &[u8], options: &[&str]) -> String {
 
 /// An archive with a link from each of these students, whose names are not marked as UTF-8.
 fn unmarked_archive(names: &[&[u8]], extension: &str) -> Vec<u8> {
-    let blank = |(letter, name): (char, &&[u8])| letter.to_string().repeat(name.len());
-    let blanks = Vec::from_iter(('Q'..).zip(names).map(blank));
+    let placeholder = |(letter, name): (char, &&[u8])| letter.to_string().repeat(name.len());
+    let blanks = Vec::from_iter(('Q'..).zip(names).map(placeholder));
     let paths = Vec::from_iter(blanks.iter().map(|name| format!("{name}.{extension}")));
     let packed = zip(&Vec::from_iter(
         paths.iter().map(|path| (path.as_str(), LINK)),

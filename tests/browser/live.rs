@@ -128,10 +128,8 @@ fn every_page_shows_the_same_cluster() -> Result<()> {
             other.wait_for_key("/shelf/4", &[second.id], 0)?;
             other.open_console()?;
             let commands = other.text("console-output")?.unwrap_or_default();
-            ensure!(
-                !commands.contains("put /shelf/4"),
-                "the console: {commands}"
-            );
+            // An empty console suggests the same line, but not its answer.
+            ensure!(!commands.contains("OK"), "the console: {commands}");
             wait_until_confirmed(other)?;
             // What it does stays in the page.
             other.click(&format!("node-{}", second.id))?;
@@ -183,6 +181,16 @@ fn the_page_shows_a_real_cluster() -> Result<()> {
         page.wait_for_text("vitals", "0entries behind")?;
         page.wait_for_text("sentence", "has been leader for")?;
         page.check_accessibility()?;
+        with_real_time_at(
+            live.act.split('?').next().unwrap_or_default(),
+            "attached-stranger",
+            |stranger| {
+                stranger.wait_for_text("notice", "lacks the token")?;
+                ensure!(stranger.count("members")? == 0);
+                // The browser reports the refused connection as an error.
+                stranger.session().take_log().map(drop)
+            },
+        )?;
         // It offers nothing that a real cluster cannot do.
         let offered = "document.querySelectorAll('[data-testid=\"play\"], [role=\"tab\"]').length";
         ensure!(page.session().eval(offered)? == 0);

@@ -322,15 +322,17 @@ impl Output {
         if !is_first {
             return true;
         }
-        let text = if !is_error {
+        let note = if !is_error {
             HostNote::MessagesLeftOut(limit).to_string()
         } else if is_report {
             HostNote::ReportsLeftOut(limit).to_string()
         } else {
             format!("more than {limit} lines in a second: the others are left out")
         };
-        let is_error = true;
-        self.say(Said::Line { text, is_error })
+        self.say(Said::Line {
+            text: note,
+            is_error: true,
+        })
     }
 
     /// Passes on the last lines of a program that has ended, and finally the error that they may have buried.

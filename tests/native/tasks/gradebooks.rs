@@ -3,9 +3,9 @@
 use glassraft_assignments::homework::{
     Content, Document, Export, Marking, Overrides, Policy, Results, Roster, ScaleError,
 };
-use glassraft_assignments::{Assignment, Gradebook, Points};
+use glassraft_assignments::{Assignment, Gradebook, Points, StudentMarks};
 
-use super::platforms::{WEEK, marked, with_links};
+use super::platforms::{WEEK, marked, roster, with_links};
 use super::{address, attempt, source, task};
 
 const CANVAS: &str = "Student,ID,SIS Login ID,Section,Week 2 (880),Week 3 (881),Week 30 (882),Current Score\n\
@@ -350,7 +350,13 @@ fn files_that_the_app_has_saved_get_their_grades() {
             ],
             "{input:?}"
         );
+        assert!(book.to_spreadsheet().contains(",Zoë Müller,"), "{input:?}");
     }
+    let alone = marked(&[in_folder[0], files[2]]);
+    assert_eq!(
+        (alone.rows().len(), alone.rows()[0].grade()),
+        (2, Some(Points(250)))
+    );
 }
 
 #[test]
@@ -363,6 +369,9 @@ fn a_name_in_the_wrong_encoding_costs_no_marks() {
         archive,
         file("all.zip/Øukasz Wr¾bel.txt", "«Łukasz Wróbel»"),
         file("all.zip/═§ðí├¸.txt", "«2026004»"),
+        file("all.zip/└¯╗¬.txt", "«李华»"),
+        file("all.zip/└¯├¸.txt", "«Zoë Müller»"),
+        file("all.zip/Zoe Muller.txt", "«Zoë Müller»"),
         file(
             "class.csv",
             "Name,Email\nŁukasz Wróbel,l@example.org\n王小明,w@example.org",
@@ -375,9 +384,11 @@ fn a_name_in_the_wrong_encoding_costs_no_marks() {
         book.rows()
             .iter()
             .find(|row| row.name == name)
-            .map(|row| row.grade())
+            .map(StudentMarks::grade)
     };
     assert_eq!(grade("Łukasz Wróbel"), Some(Some(Points(250))));
+    assert_eq!(grade("李华"), Some(Some(Points(250))));
+    assert_eq!(grade("└¯├¸"), Some(None), "a copy under a garbled name");
     assert_eq!(grade("王小明"), Some(None), "{:?}", book.rows());
     let zeros = Policy {
         out_of: Some(250),
@@ -387,5 +398,32 @@ fn a_name_in_the_wrong_encoding_costs_no_marks() {
         zeros,
         &book.results(),
         "Name,Week 3\nŁukasz Wróbel,{>2.5}\n王小明,\n",
+    );
+}
+
+#[test]
+fn nobody_gets_a_zero_while_a_saved_task_has_no_name() {
+    let link = |line| {
+        address(
+            &source("a-new-leader"),
+            &attempt(&task("a-new-leader"), line).run,
+        )
+    };
+    let (solved, failed) = (link("kill n1"), link("heal"));
+    let files = [
+        ("glassraft-task.txt", &*solved),
+        ("glassraft-task (1).txt", &*failed),
+    ];
+    let mut marking = Marking::of(roster(&files), None).unwrap();
+    marking.advance(|| false);
+    let results = marking.results();
+    let zeros = Policy {
+        out_of: Some(100),
+        zero_missing: true,
+    };
+    fill_by(
+        zeros,
+        &results,
+        &format!("Name,{}\nAda Brandt,\n", results.title),
     );
 }

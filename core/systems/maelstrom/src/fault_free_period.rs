@@ -51,7 +51,7 @@ impl Calm {
                 NodeEvent::Crashed(_) => self.set(at, Fault::Down(*node), true),
                 // The program has lost messages that no fault has taken.
                 NodeEvent::Logged(line) if line.remark() == Some(&Remark::MessagesLeftOut) => {
-                    self.since = at
+                    self.since = at;
                 }
                 _ => {}
             },

@@ -7,7 +7,7 @@ use glassraft_base::shorten;
 use glassraft_lessons::task::TaskSource;
 
 use crate::assignment::Assignment;
-use crate::homework::{Earned, Results, Roster, Student};
+use crate::homework::{Earned, Naming, Results, Roster, Student};
 use crate::marker::{self, Marker};
 use crate::marks::{Mark, Status, StudentMarks};
 use crate::newest_link::{MAX_QUOTED_CHARS, Newest, newest};
@@ -67,6 +67,7 @@ impl Gradebook {
         let claims = roster.students.iter().map(|student| Claim {
             person: Rc::new(Person::new(student.line, &student.name, &student.identity)),
             is_unlisted: student.is_unlisted,
+            may_be_garbled: student.naming == Naming::MayBeGarbled,
             typed: newest(&assignment, student)
                 .ok()
                 .map(|found| found.work.student().to_owned()),
@@ -137,7 +138,7 @@ impl Gradebook {
             .roster
             .students
             .iter()
-            .any(|it| it.identity.iter().all(String::is_empty))
+            .any(|it| it.naming == Naming::FromLink || it.identity.iter().all(String::is_empty))
         {
             add("Handed in by", &|_, row| row.name.clone());
         }

@@ -15,6 +15,8 @@ pub(crate) struct Claim {
     pub(crate) typed: Option<String>,
     /// Whether the class list lacks the row, which may then be a listed student's file under an odd name.
     pub(crate) is_unlisted: bool,
+    /// Whether the row's name may be in the wrong encoding, and so fit no link at all.
+    pub(crate) may_be_garbled: bool,
 }
 
 /// The claims of a class.
@@ -131,7 +133,9 @@ impl Owners {
                 )),
             );
         }
-        if fit == Fit::None && self.can_confirm && !is_anonymous(row) {
+        let claim = &self.claims[row];
+        let is_unreadable = claim.may_be_garbled && (claim.is_unlisted || is_anonymous(row));
+        if fit == Fit::None && (is_unreadable || self.can_confirm && !is_anonymous(row)) {
             return (
                 Status::Unconfirmed,
                 Some(format!("{made_for}, which does not match this student")),

@@ -74,9 +74,6 @@ impl Entry {
 }
 
 impl Work {
-    /// The name of the file in which the app saves the link, without its extension.
-    pub const FILE_STEM: &str = "glassraft-assignment";
-
     /// The work of a student who is about to begin. `None` if the name has no letter or digit, or is too long.
     #[must_use]
     pub fn new(assignment: &Assignment, student: &str, now_ms: u64) -> Option<Self> {

@@ -12,8 +12,10 @@ mod reading;
 mod row;
 
 pub use marking::Marking;
+pub(crate) use reading::Naming;
 pub use reading::{
-    Content, Document, Overrides, Roster, Student, attachment, guessed_names, is_named_by_platform,
+    ASSIGNMENT_FILE_STEM, Content, Document, Overrides, Roster, Student, TASK_FILE_STEM,
+    attachment, guessed_names, is_named_by_platform,
 };
 pub use reading::{Earned, Export, Filled, Policy, Results, ScaleError, date_of};
 pub use row::{Row, Verdict};

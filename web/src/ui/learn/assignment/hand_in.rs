@@ -1,5 +1,6 @@
 //! The last card of an assignment: the link that holds all the student's work.
 
+use glassraft_assignments::homework::ASSIGNMENT_FILE_STEM;
 use glassraft_assignments::{Assignment, Work};
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
                 </p>
             }
             if !is_stored(work) { <p class="problem" role="alert">{ texts::assignment::not_stored() }</p> }
-            { link_to_hand_in(work.to_fragment(), &format!("{}.txt", Work::FILE_STEM), Weight::primary_if(lacking.is_empty())) }
+            { link_to_hand_in(work.to_fragment(), &format!("{ASSIGNMENT_FILE_STEM}.txt"), Weight::primary_if(lacking.is_empty())) }
         </section>
     }
 }

@@ -162,7 +162,7 @@ fn controls(opened: &Opened, filled: Option<&Filled>, state: &Lasting<State>) ->
     let placeholder = filled.map(|file| words::course::points(Points(file.out_of)));
     html! {
         <div class="button-row gradebook-policy">
-            <label>{ homework::scale_to() }
+            <label>{ homework::scale_to() }{ " " }
                 <input data-testid="gradebook-out-of" inputmode="decimal" size="5" value={opened.out_of.clone()} {placeholder} {oninput} />
             </label>
             <label class="ticked">

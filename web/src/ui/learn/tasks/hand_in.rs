@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_assignments::homework::TASK_FILE_STEM;
 use glassraft_component::component;
 use glassraft_lessons::task::StudentAction;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ pub(super) fn HandIn(props: &TaskProps) -> Html {
             <p class="solved">{ texts::tasks::hand_in_solved(task.prepared.title.to_string()).text() }</p>
             { student_actions(task) }
             if fragment.is_some() { <p>{ texts::tasks::hand_in_note() }</p> }
-            { link_to_hand_in(fragment, "glassraft-task.txt", Weight::Primary) }
+            { link_to_hand_in(fragment, &format!("{TASK_FILE_STEM}.txt"), Weight::Primary) }
         </div>
     }
 }

@@ -52,7 +52,7 @@ impl Call<'_> {
             return Err(Reply::error(format!("the simulation has no {name}")));
         }
         let Some(command) = table::find(&name) else {
-            return Err(Reply::unknown_command(&self.arguments));
+            return Err(Reply::unknown_command(self.arguments));
         };
         let (count, more) = command.arity;
         let found = self.arguments.len();

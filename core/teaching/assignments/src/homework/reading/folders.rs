@@ -5,13 +5,17 @@ use std::collections::BTreeMap;
 use glassraft_base::{Wording, wording};
 
 use crate::review::Name;
-use crate::work::Work;
 
 use super::document::{Content, Document, Overrides};
+use super::garbled::typed_name;
 use super::platforms::{self, OwnFile, Owner};
-use super::roster::{ENTRIES, Roster, Student, printable};
+use super::roster::{ENTRIES, Naming, Roster, Student, printable};
 use super::tree::{Entry, Listing, are_groups, is_generic, is_personal, tree};
 use super::{file, joining, links};
+
+/// The names of the files in which the app saves the link to hand in, without their extension.
+pub const ASSIGNMENT_FILE_STEM: &str = "glassraft-assignment";
+pub const TASK_FILE_STEM: &str = "glassraft-task";
 
 struct Reader<'a> {
     overrides: &'a Overrides,
@@ -45,7 +49,7 @@ pub(super) fn read(documents: &[Document], overrides: &Overrides) -> Result<Rost
     if roster
         .students
         .iter()
-        .any(|student| student.source == ENTRIES)
+        .any(|student| student.source == ENTRIES && student.naming != Naming::FromLink)
     {
         roster.notes.insert(
             0,
@@ -96,20 +100,22 @@ pub fn guessed_names(archive: &str, encoding: String) -> Wording {
 }
 
 /// The student whom an entry is about, if no platform has named it. A file that keeps the name which the app gave it says nothing about
-/// its student, so the name in its link counts.
-fn student_of(entry: &Entry<'_>) -> String {
-    let typed = || {
-        entry
-            .links
-            .iter()
-            .find_map(|link| Work::from_fragment(link)?.ok())
+/// its student, so the name in its link counts, if there is one.
+fn student_of(entry: &Entry<'_>) -> Roster {
+    let stem = entry.stem();
+    let is_from_app = [ASSIGNMENT_FILE_STEM, TASK_FILE_STEM]
+        .iter()
+        .any(|usual| stem.starts_with(usual));
+    let (name, naming) = match is_from_app.then(|| typed_name(&entry.links)) {
+        None => (stem.to_owned(), Naming::Given),
+        Some(None) => (stem.to_owned(), Naming::Missing),
+        Some(Some(typed)) => (typed, Naming::FromLink),
     };
-    let work = entry
-        .stem()
-        .starts_with(Work::FILE_STEM)
-        .then(typed)
-        .flatten();
-    work.as_ref().map_or(entry.stem(), Work::student).to_owned()
+    let handed_in = Student {
+        naming,
+        ..work(entry)
+    };
+    single(&name, vec![("File", entry.path.to_owned())], handed_in)
 }
 
 fn own_file(entry: &Entry<'_>) -> Option<OwnFile> {
@@ -166,14 +172,7 @@ impl Reader<'_> {
                     )
                 }));
             } else {
-                self.roster.append(
-                    single(
-                        &student_of(entry),
-                        vec![("File", entry.path.to_owned())],
-                        work(entry),
-                    ),
-                    None,
-                )?;
+                self.roster.append(student_of(entry), None)?;
             }
         }
         comments
@@ -268,6 +267,7 @@ fn single(name: &str, cells: Vec<(&str, String)>, handed_in: Student) -> Roster 
         identity,
         problem: handed_in.problem,
         date: handed_in.date,
+        naming: handed_in.naming,
         source: ENTRIES,
         ..Student::new(1, name, handed_in.links)
     };

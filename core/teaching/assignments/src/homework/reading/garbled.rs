@@ -1,29 +1,58 @@
 //! Sees to it that a name in the wrong encoding never costs its student the marks.
 
+use std::collections::BTreeMap;
+
+use crate::review::Name;
 use crate::work::Work;
 
-use super::roster::{Roster, Student};
+use super::roster::{Naming, Roster, Student};
 
-/// The fewest ASCII letters in which two names have to agree. Chinese names have none, so nothing tells whether they are the same.
-const LEAST_COMMON_LETTERS: usize = 3;
-
-/// Replaces a name that may be garbled by the one that was typed into the student's own link, if they differ only outside ASCII.
+/// Replaces a name that may be garbled by the one that was typed into the student's own link, if they differ only outside ASCII. It
+/// stays if a list has it as it is, or if another row has a link under the typed name, of which this one may be a copy.
 pub(super) fn confirm_by_links(roster: &mut Roster) {
-    for student in roster.students.iter_mut().filter(|it| it.may_be_garbled) {
-        roster.has_guessed_names = true;
-        let own = outline(&student.name);
-        let letters = own.concat().matches(char::is_alphabetic).count();
-        let mut works = student
-            .links
-            .iter()
-            .filter_map(|link| Work::from_fragment(link)?.ok());
-        if letters >= LEAST_COMMON_LETTERS
-            && let Some(work) = works.find(|it| outline(it.student()) == own)
+    roster.has_guessed_names = roster
+        .students
+        .iter()
+        .any(|it| it.naming == Naming::MayBeGarbled);
+    if !roster.has_guessed_names {
+        return;
+    }
+    let typed = Vec::from_iter(roster.students.iter().map(|it| typed_name(&it.links)));
+    let typed_counts = counts(typed.iter().flatten());
+    let given_counts = counts(roster.students.iter().map(|it| &it.name));
+    for (student, in_link) in roster.students.iter_mut().zip(typed) {
+        if student.naming == Naming::MayBeGarbled
+            && let Some(name) = in_link
+            && outline(&name) == outline(&student.name)
+            && typed_counts.get(&Name::new(&name).key()) == Some(&1)
+            && given_counts
+                .get(&Name::new(&student.name).key())
+                .is_none_or(|count| *count == 1)
         {
-            work.student().clone_into(&mut student.name);
-            student.may_be_garbled = false;
+            student.name = name;
+            student.naming = Naming::FromLink;
         }
     }
+}
+
+/// The name in the first of these links that has work on an assignment.
+pub(super) fn typed_name(links: &[String]) -> Option<String> {
+    let work = links
+        .iter()
+        .find_map(|link| Work::from_fragment(link)?.ok())?;
+    Some(work.student().to_owned())
+}
+
+/// How often each name occurs. A garbled one can consist of symbols alone, and then counts as none.
+fn counts<'a>(names: impl Iterator<Item = &'a String>) -> BTreeMap<String, usize> {
+    let mut found = BTreeMap::new();
+    for key in names
+        .map(|name| Name::new(name).key())
+        .filter(|key| !key.is_empty())
+    {
+        *found.entry(key).or_default() += 1;
+    }
+    found
 }
 
 /// The words of a name in alphabetical order, with a `?` for each run of characters that an encoding could garble.
@@ -61,11 +90,14 @@ pub(super) fn spare_students_without_link(roster: &mut Roster) {
     }
 }
 
-/// Whether a garbled name may be all that keeps a student apart from one of these hand-ins, which have found no row.
+/// Whether a garbled or missing name may be all that keeps a student apart from one of these hand-ins, which have found no row.
 pub(super) fn may_be_among<'a>(
     student: &Student,
     strays: impl IntoIterator<Item = &'a Student>,
 ) -> bool {
     let mut strays = strays.into_iter();
-    strays.any(|stray| student.may_be_garbled || stray.may_be_garbled)
+    strays.any(|stray| {
+        student.naming == Naming::MayBeGarbled
+            || matches!(stray.naming, Naming::MayBeGarbled | Naming::Missing)
+    })
 }

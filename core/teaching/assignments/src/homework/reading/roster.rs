@@ -50,9 +50,9 @@ pub struct Student {
     pub problem: Option<String>,
     /// The lines of the hand-ins that may be this student's, too.
     pub(super) may_be: Vec<usize>,
-    /// Whether the name is not ASCII, and was read in an encoding that had to be guessed.
-    pub(super) may_be_garbled: bool,
-    /// Whether a garbled name may have kept a hand-in from being joined with this student.
+    /// How far the name can be trusted.
+    pub(crate) naming: Naming,
+    /// Whether a hand-in that has found no row, because its name is unclear, may be this student's.
     pub(super) may_be_misread: bool,
     /// Whether the input has a class list that lacks this student.
     pub is_unlisted: bool,
@@ -60,6 +60,19 @@ pub struct Student {
     pub(crate) date: Option<Date>,
     /// The table that has the row, as the number of rows before that table, or else [`ENTRIES`].
     pub(super) source: usize,
+}
+
+/// Where a student's name comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Naming {
+    /// A table or the name of a file gives it.
+    Given,
+    /// It is not ASCII, and was read in an encoding that had to be guessed.
+    MayBeGarbled,
+    /// The student has typed it into the link, because the input has none that can be used.
+    FromLink,
+    /// It is the name that the app gives everybody's file.
+    Missing,
 }
 
 impl Student {
@@ -71,7 +84,7 @@ impl Student {
             links,
             problem: None,
             may_be: Vec::new(),
-            may_be_garbled: false,
+            naming: Naming::Given,
             may_be_misread: false,
             is_unlisted: false,
             date: None,
@@ -88,13 +101,16 @@ impl Student {
                 "no link was found, but the one on line {lines} may be this student's"
             ));
         }
-        let misread = "no link was found, but one under a garbled name may be this student's; choose the encoding and check again";
+        let misread =
+            "no link was found, but one with a garbled or missing name may be this student's";
         self.may_be_misread.then(|| misread.to_owned())
     }
 
     /// Notes that the name was read in an encoding that had to be guessed.
     pub(super) fn distrust_name(&mut self) {
-        self.may_be_garbled = !self.name.is_ascii();
+        if self.naming == Naming::Given && !self.name.is_ascii() {
+            self.naming = Naming::MayBeGarbled;
+        }
     }
 
     pub(super) fn label(&self) -> Wording {

@@ -4,8 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_lessons::task::TaskSource;
 
-use crate::work::Work;
-
 use super::document::{Content, Document, Overrides};
 use super::roster::printable;
 use super::vocabulary::{self, Kind};
@@ -236,7 +234,6 @@ pub(super) fn is_generic(name: &str) -> bool {
     };
     let is_short = name.len() < 2;
     is_short
-        || name.starts_with(Work::FILE_STEM)
         || TaskSource::built_in(name).is_some()
         || describes(first) && !name.contains('_')
         || describes(name) && !is_capitalised(name)

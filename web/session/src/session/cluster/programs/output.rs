@@ -109,7 +109,7 @@ impl Programs<'_> {
                 NodeEvent::Logged(text) => match (lines.len(), text.remark()) {
                     (0, Some(Remark::Ended(status))) => lines.push(status.clone()),
                     (1, remark) if !matches!(remark, Some(Remark::Ended(_))) => {
-                        lines.push(text.to_string())
+                        lines.push(text.to_string());
                     }
                     // A user has stopped the program, or both lines have been found.
                     _ => drop(known.insert(*node)),

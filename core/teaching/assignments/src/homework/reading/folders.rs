@@ -10,12 +10,10 @@ use super::document::{Content, Document, Overrides};
 use super::garbled::typed_name;
 use super::platforms::{self, OwnFile, Owner};
 use super::roster::{ENTRIES, Naming, Roster, Student, printable};
-use super::tree::{Entry, Listing, are_groups, is_generic, is_personal, tree};
+use super::tree::{
+    ASSIGNMENT_FILE_STEM, Entry, Listing, TASK_FILE_STEM, are_groups, is_generic, is_personal, tree,
+};
 use super::{file, joining, links};
-
-/// The names of the files in which the app saves the link to hand in, without their extension.
-pub const ASSIGNMENT_FILE_STEM: &str = "glassraft-assignment";
-pub const TASK_FILE_STEM: &str = "glassraft-task";
 
 struct Reader<'a> {
     overrides: &'a Overrides,

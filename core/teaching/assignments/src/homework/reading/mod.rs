@@ -33,10 +33,11 @@ mod wrapping;
 
 pub use document::{Content, Document, Overrides};
 pub use export::{Earned, Export, Filled, Policy, Results, ScaleError};
-pub use folders::{ASSIGNMENT_FILE_STEM, TASK_FILE_STEM, guessed_names};
+pub use folders::guessed_names;
 pub use platforms::{attachment, date_of, is_named_by_platform};
 pub(crate) use roster::Naming;
 pub use roster::{Roster, Student};
+pub use tree::{ASSIGNMENT_FILE_STEM, TASK_FILE_STEM};
 
 impl Roster {
     /// Reads a list or a table.

@@ -9,6 +9,12 @@ use super::roster::printable;
 use super::vocabulary::{self, Kind};
 use super::{file, links, platforms};
 
+/// The name of the file in which the app saves a student's work on an assignment, without its extension.
+pub const ASSIGNMENT_FILE_STEM: &str = "glassraft-assignment";
+
+/// The same for a single task, whose link has no name in it.
+pub const TASK_FILE_STEM: &str = "glassraft-task";
+
 /// The number of nested folders that are told apart.
 const MAX_DEPTH: usize = 32;
 
@@ -134,7 +140,13 @@ impl Entry<'_> {
     /// Whether the only entry of the input is just the folder around the class, rather than the only student.
     pub(super) fn is_wrapper(&self) -> bool {
         let has_one_answer = matches!(&self.children[..], [only] if only.document.is_some() && is_generic(only.stem()) && only.listing() == Listing::Nobody);
-        self.document.is_none() && !self.has_owner && !has_one_answer
+        // The app's own file names its student in its link, which is better than the name of any folder that it was saved in.
+        let is_named_inside = !is_personal(self.stem())
+            && self
+                .children
+                .iter()
+                .all(|it| it.stem().starts_with(ASSIGNMENT_FILE_STEM));
+        self.document.is_none() && !self.has_owner && (!has_one_answer || is_named_inside)
     }
 
     pub(super) fn listing(&self) -> Listing {

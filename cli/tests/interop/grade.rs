@@ -500,7 +500,8 @@ fn an_exercise_that_was_held_up_beside_another_is_repeated() {
     let lesson = one_echo("2s");
     // The second start fails, which shows that there was one.
     let once = format!(
-        "open(__file__ + '.started', 'x'){}",
+        "open({:?}, 'x'){}",
+        folder.path().join("started").display().to_string(),
         echo_after(&stall(&lesson))
     );
     write(folder.path(), "first.py", &once);

@@ -77,7 +77,9 @@ fn a_correct_lab_is_not_blamed() {
             assert!(!recorded(&lab, event, "node").is_empty(), "{event}");
         }
         let without_time = |line: &str| line.split_once(',').map(|(_, rest)| rest.to_owned());
-        lab.read(TRACE).lines().map(without_time).collect::<Vec<_>>()
+        // The two harnesses are different programs.
+        let code = recorded(&lab, "begin", "code")[0].to_string();
+        lab.read(TRACE).replace(&code, "").lines().map(without_time).collect::<Vec<_>>()
     });
     assert_eq!(traces[0], traces[1]);
 }

@@ -30,7 +30,10 @@ pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Remark
         Rule::Lease
     };
     walk.decide(rule, [format!("leaderId {leader}")]);
-    walk.adds_from("§6", Remark::NoteLease);
+    // In the paper's Raft, the deciding rule is that of §6 itself.
+    if !walk.is_paper() {
+        walk.adds_from("§6", Remark::NoteLease);
+    }
     let node = walk.node;
     let from = packet.from;
     let request = packet.kind;
@@ -66,7 +69,9 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Remark> {
         Some(Refusal::Follows(leader)) => {
             walk.pass(Rule::OneVote, [unspent]);
             walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
-            walk.adds(Remark::NoteKnownLeader);
+            if !walk.is_paper() {
+                walk.adds(Remark::NoteKnownLeader);
+            }
             return Some(remark!(RefusesLed, refuses, leader, term));
         }
         _ if pre && term > current => {

@@ -66,7 +66,7 @@ def test_a_run_that_is_too_large_for_a_link_is_saved(run):
     result.assert_outcomes(failed=1)
     (file,) = opened(result)
     # The page gets it in pieces, and not by its address.
-    assert file.endswith("/")
+    assert "/?token=" in file and "#" not in file
 
 
 @pytest.mark.glassraft("--nodes=2", "--seed=7")

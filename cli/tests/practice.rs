@@ -93,11 +93,12 @@ fn invalid_input_is_explained() {
     }
 }
 
-/// Nobody can print the key of a sheet without the seed that its teacher was told.
+/// The program reports a sheet's seed to the teacher, and refuses to print a key without it.
 #[test]
 fn a_sheet_has_a_secret_seed_which_its_key_needs() {
     let first = output(&["practice", "--key", "without"], b"");
-    let (sheet, report) = (text(&first.stdout), text(&first.stderr));
+    let sheet = text(&first.stdout);
+    let report = text(&first.stderr);
     let mut numbers = report.split(|sign: char| !sign.is_ascii_digit());
     let seed = numbers.find(|it| !it.is_empty()).expect(&report);
     assert!(!sheet.contains(seed), "{sheet}");

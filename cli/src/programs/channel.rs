@@ -61,7 +61,7 @@ impl ProgramCommand {
     /// A command line that the user has typed in the current directory.
     ///
     /// # Errors
-    /// That directory is gone.
+    /// The current directory does not exist or cannot be read.
     pub(crate) fn typed(line: &str) -> io::Result<Self> {
         Ok(Self {
             line: from_anywhere(line)?,

@@ -154,7 +154,7 @@ fn parallel_runs_share_a_trace() {
     assert!(go_test_of(&lab, "Repair").contains("old-1-trace.jsonl"));
     assert_eq!(lab.read("old-1-trace.jsonl"), earlier);
     assert_eq!(recorded(&lab, "begin", "test"), ["TestRepair"]);
-    // `go test` links the program anew each time.
+    // `go test` builds the program again for each run, and it still counts as the same code.
     go_test_of(&lab, "Stale");
     assert_eq!(
         recorded(&lab, "begin", "test"),

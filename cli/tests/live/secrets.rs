@@ -80,7 +80,8 @@ async fn a_watcher_learns_nothing_with_which_to_log_in() {
         assert!(!seen.contains(secret), "{secret} is published");
         assert!(!recorded.contains(secret), "{secret} is recorded");
     }
-    let (hashes, tokens) = (values_of("password", &seen), values_of("token", &seen));
+    let hashes = values_of("password", &seen);
+    let tokens = values_of("token", &seen);
     assert!(!hashes.is_empty() && !tokens.is_empty(), "{seen}");
     assert_eq!(log_in(&live, "root", hashes[0]), None);
     assert!(!tokens.iter().any(|known| can_write(&live, known)));

@@ -83,15 +83,14 @@ impl Decoding {
     pub(crate) fn text(&self, bytes: &[u8]) -> (String, Option<Charset>) {
         let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
         let detected = marked.unwrap_or_else(|| self.guess(bytes, Utf8Detection::Allow));
-        let is_unicode = marked.is_some() || detected == UTF_8;
-        let used = self
-            .chosen
-            .filter(|_| !is_unicode)
-            .unwrap_or(Charset::Web(detected));
-        (
-            used.decode(bytes),
-            (!is_unicode && self.chosen.is_none()).then_some(used),
-        )
+        let charset = Charset::Web(detected);
+        if marked.is_some() || detected == UTF_8 {
+            return (charset.decode(bytes), None);
+        }
+        match self.chosen {
+            Some(chosen) => (chosen.decode(bytes), None),
+            None => (charset.decode(bytes), Some(charset)),
+        }
     }
 
     /// The encoding of all the names that an archive does not mark as UTF-8, and whether it is a guess. They are taken together,

@@ -409,7 +409,8 @@ fn nobody_gets_a_zero_while_a_saved_task_has_no_name() {
             &attempt(&task("a-new-leader"), line).run,
         )
     };
-    let (solved, failed) = (link("kill n1"), link("heal"));
+    let solved = link("kill n1");
+    let failed = link("heal");
     let files = [
         ("glassraft-task.txt", &*solved),
         ("glassraft-task (1).txt", &*failed),

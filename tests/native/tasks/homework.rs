@@ -220,7 +220,7 @@ fn runs_that_begin_alike_are_noted_but_nobody_copies_from_themselves() {
                 .to_csv()
                 .starts_with("line,name,verdict,actions,note,link,Email\n")
         );
-        // The first student's credit is open exactly if the run may be somebody else's, too.
+        // The teacher decides on the first student's credit only if another student may have the same run.
         let is_open = *link == first && ending != "handed in twice";
         let cells = format!(",a@example.org,{}\n", if is_open { "" } else { "1" });
         assert!(marking.to_spreadsheet().contains(&cells), "{student}");

@@ -179,7 +179,8 @@ impl Examiner {
         let (command, _copy) = match launch.prepare() {
             Ok(prepared) => prepared,
             Err(error) => {
-                let (mark, reason) = (Mark::Uncertain, format!("{error:#}"));
+                let mark = Mark::Uncertain;
+                let reason = format!("{error:#}");
                 return (
                     Played {
                         mark,

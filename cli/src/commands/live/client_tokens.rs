@@ -1,7 +1,7 @@
 //! Keeps the tokens of clients from those who watch.
 //!
-//! Whoever repeats the run can compute the tokens that its members hand out. A real client therefore gets a random token in place of
-//! each, and only such a token is accepted from it.
+//! A browser that repeats the run can compute the tokens that its members hand out. A real client therefore gets a random token in place
+//! of each, and only such a token is accepted from it.
 
 use std::collections::HashMap;
 

@@ -118,8 +118,12 @@ impl Feed {
             position.first_entry = state.first_entry;
             let _infallible = writeln!(text, "entries from {}", state.first_entry);
         }
-        let entries = state.entries.values().filter(|_| with_console);
-        for (version, entry) in entries.chain([&state.catalogs]) {
+        let mut texts = Vec::new();
+        if with_console {
+            texts.extend(state.entries.values());
+        }
+        texts.push(&state.catalogs);
+        for (version, entry) in texts {
             if *version > position.version {
                 text.push_str(entry);
             }

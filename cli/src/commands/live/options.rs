@@ -78,7 +78,7 @@ pub(crate) fn command() -> Command {
             option("node-listen", "ADDRESS")
                 .value_parser(parsed::<IpAddr>)
                 .help("Serve the nodes on this IP address, such as 0.0.0.0 for clients on other machines. As with a \
-                       real etcd, whoever reaches a node can change its data and members without the token."),
+                       real etcd, any client of a node can change its data and members without the token."),
             option("token", "TOKEN")
                 .value_parser(parse_token)
                 .help("Require this access token for injecting faults, for reading the console, and for seeing a real cluster. By default, a random one is generated."),
@@ -215,7 +215,7 @@ impl Options {
     /// What each node runs, if that is a program.
     ///
     /// # Errors
-    /// The current directory is gone.
+    /// The current directory does not exist or cannot be read.
     pub(super) fn command(&self) -> anyhow::Result<Option<ProgramCommand>> {
         let typed = self.program.as_deref().map(ProgramCommand::typed);
         Ok(typed.transpose()?.map(|command| ProgramCommand {

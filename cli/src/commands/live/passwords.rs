@@ -1,7 +1,7 @@
 //! Keeps the passwords of clients from those who watch.
 //!
 //! A browser repeats the run from its actions, so it gets all of them. The run therefore never sees a password, but only its bcrypt
-//! hash. Knowing that hash lets nobody in, because whatever a client sends is hashed again. A user keeps one salt, which the hash
+//! hash. A client cannot log in with that hash, because this module hashes every password. A user keeps one salt, which the hash
 //! contains, so the same password still works in a process that continues the run.
 
 use std::collections::HashMap;

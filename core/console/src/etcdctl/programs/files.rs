@@ -174,7 +174,7 @@ impl Restore {
             mut catalog,
             refusal,
         } = Backup::read(&saved).ok_or_else(|| "invalid database".to_owned())?;
-        if let Some(error) = refusal.filter(|_| !skips_hash_check) {
+        if !skips_hash_check && let Some(error) = refusal {
             return Err(error);
         }
         if *bump > 0 {

@@ -78,7 +78,8 @@ pub(crate) fn sentence(caption: &Caption) -> Option<Phrase> {
             let Remark::NoReceiver { receiver, kind } = line.remark()? else {
                 return None;
             };
-            let (message, receiver) = (code(kind), code(receiver));
+            let message = code(kind);
+            let receiver = code(receiver);
             phrase!(program::NoReceiver, node, message, receiver)
         }
         Caption::Routine(EventKind::Node { node, event }) => match event {

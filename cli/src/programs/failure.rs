@@ -71,10 +71,7 @@ impl End {
         } else {
             "it does not answer init"
         };
-        let mut said = self
-            .lines
-            .iter()
-            .filter_map(|line| Some(line.split_once(": ")?.1));
+        let mut said = self.lines.iter().map(|(_, line)| line.as_str());
         let status = &self.status;
         let Some(last) = said.rfind(|line| {
             !line.is_empty() && !matches!(HostNote::read(line), Some(HostNote::Ended(_)))

@@ -34,7 +34,7 @@ pub(crate) struct End {
     /// The time since the start of the run.
     pub(crate) at: Micros,
     /// The last lines that the program wrote to standard error.
-    pub(crate) lines: Vec<String>,
+    pub(super) lines: Vec<(NodeId, String)>,
     /// The exit status of the program, in words.
     pub(super) status: String,
     pub(super) has_answered_init: bool,
@@ -235,7 +235,7 @@ impl ProgramPlayer {
 
     /// The hints, and the last lines that the programs have written to standard error.
     pub(crate) fn last_lines(&self) -> Vec<String> {
-        self.symptoms.last_lines(None)
+        with_nodes(&self.symptoms.last_lines(None))
     }
 
     /// The time until the run has something to do.
@@ -300,4 +300,12 @@ impl ProgramPlayer {
             Err(error) => self.refusal = Some(error),
         }
     }
+}
+
+/// Puts the name of its node before each line of standard error.
+pub(super) fn with_nodes(lines: &[(NodeId, String)]) -> Vec<String> {
+    lines
+        .iter()
+        .map(|(node, line)| format!("{node}: {line}"))
+        .collect()
 }

@@ -141,7 +141,7 @@ impl Symptoms {
     }
 
     /// The hints, and the last lines that the programs, or the one on a node, have written to standard error.
-    pub(super) fn last_lines(&self, of: Option<NodeId>) -> Vec<String> {
+    pub(super) fn last_lines(&self, of: Option<NodeId>) -> Vec<(NodeId, String)> {
         let is_wanted = |node: NodeId| of.is_none_or(|wanted| wanted == node);
         let mut all = BTreeMap::new();
         for (node, tail) in self.tails.iter().filter(|(node, _)| is_wanted(**node)) {
@@ -156,10 +156,7 @@ impl Symptoms {
             .hints
             .iter()
             .filter(|hint| is_wanted(hint.0) && !last.contains(hint));
-        hints
-            .chain(&last)
-            .map(|(node, line)| format!("{node}: {line}"))
-            .collect()
+        hints.chain(&last).cloned().collect()
     }
 
     /// Whether the programs have sent more than a run can hold.

@@ -244,19 +244,18 @@ fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
     split.map_or_else(|| Ok(vec![line.to_owned()]), |split| split(line))
 }
 
-/// Splits a program's output into lines. A simulated program has only one stream, but errors about what the simulation lacks go to standard
-/// error, so that no pipe swallows them.
+/// Splits a program's output into lines. The error with which a program fails goes to standard error, so that no pipe swallows it.
 fn printed_lines(output: &Output, exit: Option<i32>) -> impl Iterator<Item = OutputLine> {
     let has_failed = exit.is_some_and(|status| status != 0);
-    let is_error = output.outcome.map_or(has_failed, Outcome::is_failure);
+    let stream = if has_failed && output.outcome.is_none_or(Outcome::is_failure) {
+        StdStream::Stderr
+    } else {
+        StdStream::Stdout
+    };
     let failure = (output.meaning == Meaning::UnknownCommand).then_some(Failure::UnknownCommand);
     output.text.lines().map(move |text| OutputLine {
         failure,
-        stream: if is_error && (text.contains("simulation") || text.contains("simulated")) {
-            StdStream::Stderr
-        } else {
-            StdStream::Stdout
-        },
+        stream,
         text: text.to_owned(),
     })
 }

@@ -35,15 +35,15 @@ pub(super) struct Count {
 
 /// The votes that have arrived, in the order of their arrival.
 pub(super) fn votes(frame: &Frame, node: &NodeFrame, role: Role) -> Count {
-    let brief = boxes_with_tally(&node.configuration, &node.votes, &briefly);
-    let full = boxes_with_tally(
-        &node.configuration,
-        &node.votes,
-        &|Tally { count, of }| match role {
+    let brief = boxes_with_tally(&node.configuration, &node.votes, &|tally| {
+        count_line(briefly(tally))
+    });
+    let full = boxes_with_tally(&node.configuration, &node.votes, &|Tally { count, of }| {
+        count_line(match role {
             Role::PreCandidate => phrase!(texts::views::PreVotes, count, of).text(),
             _ => phrase!(texts::views::Votes, count, of).text(),
-        },
-    );
+        })
+    });
     let is_elected = role == Role::Leader;
     let elected = vec![verdict(texts::views::elected(), is_elected)];
     let mut forms = vec![[&full[..], &elected].concat(), full];
@@ -99,20 +99,20 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
         &meter.configuration,
         &meter.nodes,
         &|Tally { count, of }| {
-            if system.has_raft_log() {
+            count_line(if system.has_raft_log() {
                 phrase!(texts::views::Acknowledged, count, of).text()
             } else {
                 phrase!(texts::views::OnDisks, copies = count, of, system).text()
-            }
+            })
         },
     );
     let named = boxes_with_tally(&meter.configuration, &meter.nodes, &|tally| {
-        format!("{name}: {}", briefly(tally))
+        Part::NamedCount(name.clone(), briefly(tally))
     });
     let committed = vec![verdict(texts::views::committed(), meter.is_green)];
     // Where a long value has no room, the index of its row names the entry.
     let numbered = boxes_with_tally(&meter.configuration, &meter.nodes, &|tally| {
-        format!("#{}: {}", meter.index, briefly(tally))
+        Part::NamedCount(format!("#{}", meter.index), briefly(tally))
     });
     // A joint configuration has two tallies, so the entry is named once in a line of its own rather than in each tally.
     let is_joint = !meter.configuration.outgoing.is_empty();
@@ -139,10 +139,10 @@ pub(super) fn confirmations(leader: &NodeFrame, by: &[NodeId]) -> Count {
     let configuration = &leader.configuration;
     let name = texts::story_lines::meter_read();
     let full = boxes_with_tally(configuration, by, &|Tally { count, of }| {
-        phrase!(texts::story_lines::MeterConfirmed, count, of).text()
+        count_line(phrase!(texts::story_lines::MeterConfirmed, count, of).text())
     });
     let named = boxes_with_tally(configuration, by, &|tally| {
-        format!("{name}: {}", briefly(tally))
+        Part::NamedCount(name.to_owned(), briefly(tally))
     });
     let is_confirmed = has_majority(configuration, |voter| by.contains(&voter));
     Count {
@@ -190,7 +190,7 @@ pub(super) fn followers(view: &View, leader: &NodeFrame) -> Count {
         tally(&leader.configuration.voters, &in_term),
         leader.term,
     );
-    let mut lines = vec![Part::Text(count, "count")];
+    let mut lines = vec![count_line(count)];
     lines.extend(can_commit.map(|can| verdict(words::views::can_commit(can), true)));
     Count {
         class: [
@@ -221,7 +221,7 @@ fn groups(configuration: &Configuration) -> impl Iterator<Item = &[NodeId]> {
 fn boxes_with_tally(
     configuration: &Configuration,
     counted: &[NodeId],
-    say: &dyn Fn(Tally) -> String,
+    say: &dyn Fn(Tally) -> Part,
 ) -> Vec<Part> {
     let parts = groups(configuration)
         .enumerate()
@@ -229,19 +229,22 @@ fn boxes_with_tally(
             let tally = Tally::of(group, |voter| counted.contains(&voter));
             let count = match place {
                 0 if configuration.outgoing.is_empty() => say(tally),
-                0 => phrase!(texts::views::NewSide, voters = tally.count, of = tally.of).text(),
-                _ => words::views::side(tally, true),
+                0 => count_line(
+                    phrase!(texts::views::NewSide, voters = tally.count, of = tally.of).text(),
+                ),
+                _ => count_line(words::views::side(tally, true)),
             };
             let voters = counted
                 .iter()
                 .copied()
                 .filter(|voter| group.contains(voter));
-            [
-                Part::Boxes(voters.collect(), tally.of),
-                Part::Text(count, "count"),
-            ]
+            [Part::Boxes(voters.collect(), tally.of), count]
         });
     parts.collect()
+}
+
+fn count_line(text: String) -> Part {
+    Part::Text(text, "count")
 }
 
 fn briefly(tally: Tally) -> String {

@@ -27,6 +27,8 @@ pub(super) enum Part {
     Boxes(Vec<NodeId>, usize),
     /// A line with its class. Only a `count` is not bold.
     Text(String, &'static str),
+    /// The name of an entry and its count. They share a line if there is room.
+    NamedCount(String, String),
 }
 
 /// The class of a line that is not true yet. It keeps its place, so that nothing moves when it appears.
@@ -79,6 +81,10 @@ pub(super) fn draw_with_names(
         .find_map(|form| draw_form(measures, form, Boxes::Names(false), room))
 }
 
+fn on_one_line(name: &str, count: &str) -> String {
+    format!("{name}: {count}")
+}
+
 impl Boxes {
     fn per_row(self, voters: usize) -> usize {
         match self {
@@ -99,6 +105,7 @@ impl Boxes {
     fn measure(self, part: &Part, width: f64) -> (f64, f64) {
         match part {
             Part::Text(text, class) => (width / width_em(text, class), LINE),
+            Part::NamedCount(name, count) => (width / text_em(&on_one_line(name, count)), LINE),
             Part::Boxes(..) if self == Self::Absent => (f64::MAX, 0.0),
             Part::Boxes(counted, of) => {
                 let highest = counted
@@ -139,10 +146,12 @@ fn draw_form(measures: &Measures, form: &[Part], boxes: Boxes, room: Area) -> Op
         let top = bottom;
         let font = widest.min(largest);
         bottom += height_em * largest;
+        let line = |text: &str, class: &'static str| html! {
+            <text {class} x={px(middle)} y={px(f64::midpoint(top, bottom))} dy="0.36em" font-size={px(font)}>{ text }</text>
+        };
         match part {
-            Part::Text(text, class) if *class != RESERVED => html! {
-                <text class={*class} x={px(middle)} y={px(f64::midpoint(top, bottom))} dy="0.36em" font-size={px(font)}>{ text }</text>
-            },
+            Part::Text(text, class) if *class != RESERVED => line(text, class),
+            Part::NamedCount(name, count) => line(&on_one_line(name, count), "count"),
             Part::Boxes(counted, of) if boxes != Boxes::Absent => {
                 let per_row = boxes.per_row(*of);
                 let down = (height_em - BELOW_EM) * largest / of.div_ceil(per_row) as f64;
@@ -171,17 +180,23 @@ fn width_em(text: &str, class: &str) -> f64 {
 
 /// Breaks a line of text that is too long into several.
 fn broken(part: &Part, room_em: f64) -> Vec<Part> {
-    let Part::Text(text, class) = part else {
-        return vec![part.clone()];
-    };
-    // A count stays in one piece below the name of its entry.
-    if let Some((name, count)) = text.rsplit_once(": ")
-        && width_em(text, class) > room_em
-    {
-        return [format!("{name}:"), count.to_owned()]
-            .map(|line| broken(&Part::Text(line, class), room_em))
-            .concat();
+    match part {
+        Part::Boxes(..) => vec![part.clone()],
+        Part::Text(text, class) => wrapped(text, class, room_em),
+        Part::NamedCount(name, count) => {
+            let line = on_one_line(name, count);
+            if width_em(&line, "count") <= room_em {
+                return vec![Part::Text(line, "count")];
+            }
+            // A count stays in one piece below the name of its entry.
+            [&format!("{name}:"), count]
+                .map(|half| wrapped(half, "count", room_em))
+                .concat()
+        }
     }
+}
+
+fn wrapped(text: &str, class: &'static str, room_em: f64) -> Vec<Part> {
     let mut lines: Vec<String> = Vec::new();
     for word in texts::unbreakable(text) {
         match lines.last_mut() {

@@ -34,6 +34,9 @@ pub fn media_type(name: &str) -> &'static str {
     }
 }
 
+/// The folder in which the page of an unfinished app names the files that are still being made.
+pub const LATER: &str = "later/";
+
 /// The value of the header `Cache-Control`. A file with a hash in its name never changes, so browsers may keep it.
 pub fn cache_control(name: &str) -> &'static str {
     let begins_with_hash = |rest: &str| {

@@ -49,6 +49,25 @@ impl Folder {
             .clone()
     }
 
+    /// Whether the app has the file that a request asks for.
+    pub fn has(&self, request: &Request) -> bool {
+        self.written(&files::name_in(&request.path)).is_some()
+    }
+
+    /// The name that a file beside the page has with its hash.
+    pub fn hashed_name(&self, name: &str) -> Option<String> {
+        let (stem, extension) = name.rsplit_once('.')?;
+        let is_it = |other: &String| {
+            other
+                .rsplit_once('-')
+                .is_some_and(|(start, end)| start == stem && end.ends_with(extension))
+        };
+        let entries = fs::read_dir(&self.path).ok()?.flatten();
+        entries
+            .filter_map(|entry| entry.file_name().into_string().ok())
+            .find(is_it)
+    }
+
     /// Answers a request of this machine's browser.
     pub fn answer(&self, request: &Request) -> Response {
         if request.path == "/manual" {

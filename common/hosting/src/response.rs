@@ -30,7 +30,7 @@ impl Response {
     }
 
     /// Sends the client to another path.
-    pub fn redirect(path: &'static str) -> Self {
+    pub fn redirect(path: impl Into<String>) -> Self {
         Self::bare("307 Temporary Redirect").with("Location", path)
     }
 

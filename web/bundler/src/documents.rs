@@ -13,15 +13,22 @@ use crate::files::rename_by_content;
 /// The name of the documents module's crate, and of its compiled file.
 pub(crate) const CRATE: &str = "glassraft_documents_module";
 
+/// The names of the module's two files, before they get their hashes.
+pub(crate) const SCRIPT: &str = "documents.js";
+pub(crate) const MODULE: &str = "documents_bg.wasm";
+
 /// Writes the module and its script into the app's folder. Returns the page with an element that names both.
 pub(crate) fn add(html: &str, base: &str, folder: &Path, compiled: &Path) -> Result<String> {
     bindings::generate(compiled, "documents", folder)?;
-    let script = rename_by_content(folder, "documents.js")?;
-    let module = rename_by_content(folder, "documents_bg.wasm")?;
-    let element = format!(
-        r#"<meta name="glassraft-documents" data-script="{base}{script}" data-module="{base}{module}" /></head>"#
-    );
-    Ok(html.replacen("</head>", &element, 1))
+    let script = rename_by_content(folder, SCRIPT)?;
+    let module = rename_by_content(folder, MODULE)?;
+    Ok(html.replacen("</head>", &(element(base, &script, &module) + "</head>"), 1))
+}
+
+pub(crate) fn element(base: &str, script: &str, module: &str) -> String {
+    format!(
+        r#"<meta name="glassraft-documents" data-script="{base}{script}" data-module="{base}{module}" />"#
+    )
 }
 
 /// Compiles the module for trunk, which knows only of the app.

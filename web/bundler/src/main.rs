@@ -8,6 +8,7 @@ mod description;
 mod documents;
 mod files;
 mod languages;
+mod later;
 mod manual;
 mod order;
 mod search;
@@ -25,13 +26,15 @@ use description::{Asset, Kind};
 use files::rename_by_content;
 
 const USAGE: &str = "\
-usage: glassraft-bundler MODULE FOLDER [--quick]
+usage: glassraft-bundler MODULE FOLDER [--quick | --first-screen]
        glassraft-bundler --after-trunk
 
 MODULE is the page as cargo has compiled it, and the module of web/documents lies beside it. FOLDER is made
 anew, and works below any path of a host. It also gets glassraft.html, the whole page in one file.
 
   --quick   leaves the functions of the module unsorted, which saves time and makes the download larger
+  --first-screen
+            does the same, and leaves out the manual, the search, the module of web/documents and the single file
   --after-trunk
             adds the manual, the search, the languages and the module of web/documents to the page that trunk is making
 ";
@@ -41,6 +44,7 @@ anew, and works below any path of a host. It also gets glassraft.html, the whole
 enum Mode {
     Plain,
     Quick,
+    FirstScreen,
 }
 
 fn main() -> Result<()> {
@@ -50,6 +54,9 @@ fn main() -> Result<()> {
         ["--after-trunk"] => after_trunk(),
         [module, folder] => bundle(Path::new(module), Path::new(folder), Mode::Plain),
         [module, folder, "--quick"] => bundle(Path::new(module), Path::new(folder), Mode::Quick),
+        [module, folder, "--first-screen"] => {
+            bundle(Path::new(module), Path::new(folder), Mode::FirstScreen)
+        }
         _ => bail!("{USAGE}"),
     }
 }
@@ -100,17 +107,29 @@ fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     })?;
     let english = styles::add(&filled, &sheets, base, &partial)?;
     let translated = languages::add(&english, base, &partial)?;
-    let second_module = module.with_file_name(format!("{}.wasm", documents::CRATE));
-    let searchable = search::add(&translated, base, &partial)?;
-    let html = documents::add(&searchable, base, &partial, &second_module)?;
-    fs::write(
-        partial.join("index.html"),
-        manual::add(&html, &root, &partial)?,
-    )?;
-    let whole = one_file::make(|name| fs::read(partial.join(name)).ok())?;
-    fs::write(partial.join(one_file::NAME), whole)?;
+    if mode == Mode::FirstScreen {
+        fs::write(
+            partial.join("index.html"),
+            later::announce(&translated, base)?,
+        )?;
+    } else {
+        add_the_rest(&translated, base, module, &partial)?;
+    }
     remove(folder)?;
     fs::rename(&partial, folder).with_context(|| format!("creating {}", folder.display()))
+}
+
+/// Writes the page, and everything that its first screen does not need.
+fn add_the_rest(html: &str, base: &str, module: &Path, folder: &Path) -> Result<()> {
+    let second_module = module.with_file_name(format!("{}.wasm", documents::CRATE));
+    let searchable = search::add(html, base, folder)?;
+    let app = documents::add(&searchable, base, folder, &second_module)?;
+    fs::write(
+        folder.join("index.html"),
+        manual::add(&app, &root(), folder)?,
+    )?;
+    let whole = one_file::make(|name| fs::read(folder.join(name)).ok())?;
+    Ok(fs::write(folder.join(one_file::NAME), whole)?)
 }
 
 fn remove(folder: &Path) -> Result<()> {

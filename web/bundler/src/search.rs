@@ -11,12 +11,18 @@ use crate::files::rename_by_content;
 pub(crate) fn add(html: &str, base: &str, folder: &Path) -> Result<String> {
     let mut elements = String::new();
     for (tag, json) in glassraft_corpus::files()? {
-        let file = format!("search-{tag}.json");
-        fs::write(folder.join(&file), json)?;
-        let hashed = rename_by_content(folder, &file)?;
-        elements += &format!(
-            r#"<meta name="glassraft-search" lang="{tag}" data-index="{base}{hashed}" />"#
-        );
+        let name = file(&tag);
+        fs::write(folder.join(&name), json)?;
+        elements += &element(&tag, base, &rename_by_content(folder, &name)?);
     }
     Ok(html.replacen("</head>", &(elements + "</head>"), 1))
+}
+
+/// The name of a language's file, before it gets its hash.
+pub(crate) fn file(tag: &str) -> String {
+    format!("search-{tag}.json")
+}
+
+pub(crate) fn element(tag: &str, base: &str, name: &str) -> String {
+    format!(r#"<meta name="glassraft-search" lang="{tag}" data-index="{base}{name}" />"#)
 }

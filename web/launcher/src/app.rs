@@ -68,19 +68,46 @@ impl App {
         let bundler = compiles_in_parallel
             .then(|| self.start_compiling_bundler())
             .transpose()?;
-        for arguments in self.purpose.compilations() {
-            let mut compile = self.prepare_cargo(command(cargo_program()));
-            run_to_end(
-                observer,
-                compile.args(arguments),
-                "the app could not be compiled",
-            )?;
+        if observer.awaits_first_screen() {
+            self.compile(observer, &self.purpose.first_screen_compilation())?;
+            observer.tell("step 2 of 2: bundling the app with its languages");
+            bundler.map_or(Ok(()), BackgroundProcess::wait)?;
+            self.bundle(observer, Some("--first-screen"))?;
+            observer.tell(
+                "the search, the manual and the readers of hand-ins follow in the background",
+            );
+            observer.open_first_screen();
+            // The address should stay the last thing in the terminal.
+            self.compile_all(observer, &["--quiet"])?;
+        } else {
+            self.compile_all(observer, &[])?;
+            observer.tell(
+                "step 2 of 2: bundling the app with its languages, its search and its manual",
+            );
+            bundler.map_or(Ok(()), BackgroundProcess::wait)?;
         }
-        observer
-            .tell("step 2 of 2: bundling the app with its languages, its search and its manual");
-        bundler.map_or(Ok(()), BackgroundProcess::wait)?;
-        self.bundle(observer)?;
+        self.bundle(
+            observer,
+            (self.purpose != Purpose::Publish).then_some("--quick"),
+        )?;
         Ok(sources.stamp(&self.folder())?)
+    }
+
+    /// Compiles both modules. `options` are for cargo itself.
+    fn compile_all(&self, observer: &impl Observer, options: &[&str]) -> Result<()> {
+        for arguments in self.purpose.compilations() {
+            self.compile(observer, &[&arguments[..], options].concat())?;
+        }
+        Ok(())
+    }
+
+    fn compile(&self, observer: &impl Observer, arguments: &[&str]) -> Result<()> {
+        let mut cargo = self.prepare_cargo(command(cargo_program()));
+        run_to_end(
+            observer,
+            cargo.args(arguments),
+            "the app could not be compiled",
+        )
     }
 
     /// Allows one build at a time, because they would all write the same folder.
@@ -105,7 +132,7 @@ impl App {
         Ok(BackgroundProcess(process.context("cannot start cargo")?))
     }
 
-    fn bundle(&self, observer: &impl Observer) -> Result<()> {
+    fn bundle(&self, observer: &impl Observer, option: Option<&str>) -> Result<()> {
         let modules = self.target.join(WASM).join(self.purpose.profile());
         let mut bundler = self.bundler.as_ref().map_or_else(
             || {
@@ -119,7 +146,7 @@ impl App {
             command,
         );
         bundler.args([modules.join("glassraft-web.wasm"), self.folder()]);
-        bundler.args((self.purpose != Purpose::Publish).then_some("--quick"));
+        bundler.args(option);
         run_to_end(observer, &mut bundler, "the app could not be bundled")
     }
 

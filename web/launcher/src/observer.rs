@@ -12,6 +12,14 @@ pub trait Observer {
     fn run(&self, program: &mut Command) -> io::Result<ExitStatus> {
         program.status()
     }
+
+    /// Whether somebody waits for the app's first screen, so that the rest of the app should be built after that.
+    fn awaits_first_screen(&self) -> bool {
+        false
+    }
+
+    /// Reports that the first screen can be opened.
+    fn open_first_screen(&self) {}
 }
 
 impl<F: Fn(&str)> Observer for F {

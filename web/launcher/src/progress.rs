@@ -15,6 +15,9 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(500);
 /// How long a browser that has just been opened may take to ask for its first report.
 const MAX_BROWSER_START: Duration = Duration::from_secs(15);
 
+/// How long a request waits for a file that the first screen does not need.
+const MAX_WAIT_FOR_REST: Duration = Duration::from_secs(600);
+
 /// How long the server stays after a failure, so that every open page learns of it.
 const WAIT_AFTER_FAILURE: Duration = Duration::from_secs(1);
 
@@ -36,6 +39,8 @@ struct State {
     errors: String,
     /// Whether a page has asked for a report.
     is_watched: bool,
+    /// Whether the parts that the first screen does not need have been built, too.
+    is_complete: bool,
 }
 
 /// How far the build has come.
@@ -72,6 +77,16 @@ impl Progress {
     pub(crate) fn succeed(&self) {
         self.state().phase = Phase::Ready;
         self.changed.notify_all();
+    }
+
+    pub(crate) fn complete(&self) {
+        self.state().is_complete = true;
+        self.changed.notify_all();
+    }
+
+    /// Waits until the whole app has been built.
+    pub(crate) fn wait_for_the_rest(&self) {
+        self.wait_while(MAX_WAIT_FOR_REST, |state| !state.is_complete);
     }
 
     pub(crate) fn fail(&self, reason: &str) {

@@ -68,6 +68,12 @@ impl Purpose {
         }
     }
 
+    /// The arguments for a run of cargo that compiles only the module of the first screen. It still names both packages, so that their
+    /// dependencies get the same features as in [`Self::compilations`], and are compiled once.
+    pub(crate) fn first_screen_compilation(self) -> Vec<&'static str> {
+        [&["build"], &self.options()[..], &["--bin=glassraft-web"]].concat()
+    }
+
     fn common_options(self) -> [&'static str; 6] {
         let flags = match self {
             Self::Run | Self::Develop => FEWER_PASSES,

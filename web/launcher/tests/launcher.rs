@@ -50,7 +50,15 @@ impl Checkout {
         command
     }
 
+    /// Starts the launcher, and returns when the whole app has been built.
     fn start(&self, options: &[&str]) -> Running {
+        let running = self.start_first_screen(options);
+        // A request for a file that is not there waits for the end of the build.
+        running.ask("GET /absent", "");
+        running
+    }
+
+    fn start_first_screen(&self, options: &[&str]) -> Running {
         let mut command = self.command(&["--port", "0"]);
         let mut process = command.args(options).spawn().unwrap();
         let mut line = String::new();
@@ -155,6 +163,23 @@ fn the_app_is_built_again_only_after_a_change() {
         assert_eq!(clone.start(&["--no-open"]).module(), source.as_bytes());
         assert_eq!(clone.builds(), builds);
     }
+}
+
+#[test]
+fn the_app_opens_before_its_search_is_built_and_a_request_for_that_waits() {
+    let clone = Checkout::new("the first screen", &["rustup"]);
+    let rest = clone.pipe("rest");
+    let running = clone.start_first_screen(&["--no-open"]);
+    assert_eq!(running.module(), b"first");
+    let (head, _) = std::thread::scope(|scope| {
+        let request = scope.spawn(|| running.ask("GET /later/search-en.json", ""));
+        fs::write(rest, "").unwrap();
+        request.join().unwrap()
+    });
+    assert!(
+        head.contains("Location: /search-en-0123456789abcdef.json"),
+        "{head}"
+    );
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod busy;
 mod frames;
 mod keys;
 mod loading;
+mod processes;
 mod views;
 
 use crate::page;
@@ -173,7 +174,6 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         keys::measure(&tools, url.as_deref())?;
     }
     if is_wanted("busy") {
-        page::build_if_stale(Purpose::Publish)?;
         busy::measure(&tools, url.as_deref())?;
     }
     if is_wanted("frames") {

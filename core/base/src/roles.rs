@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::node::NodeId;
 
 /// The Raft role of a running node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
     /// Replicates the log of a leader.
     Follower,

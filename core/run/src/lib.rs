@@ -34,6 +34,7 @@ pub mod check;
 mod events;
 mod follow;
 mod frame;
+mod overview;
 mod replay;
 mod run;
 pub mod soak;
@@ -58,6 +59,7 @@ pub use frame::{
     SharedLog, StreamFrame, StreamFrames, StreamUse, Told, Votes, asked_by_command, compare_nodes,
     read_report, report_text, told_by_program,
 };
+pub use overview::{NodeOverview, Overview};
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{
     Allowance, KeyHistory, KeyVersion, MAX_ACTIONS, MAX_KEY_VERSIONS, MAX_RAFT_LOOK_BACK, Memos,

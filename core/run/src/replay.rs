@@ -214,6 +214,18 @@ impl Replay {
         }
     }
 
+    /// The time at which the replay ends; `None` if it ends at an event, whose time is not known yet.
+    #[must_use]
+    pub fn end(&self) -> Option<Micros> {
+        match self.target {
+            ReplayTarget::Event(_) => None,
+            ReplayTarget::Time(at) | ReplayTarget::End { at, .. } => Some(at),
+            ReplayTarget::LastAction => {
+                Some(self.recording.actions.last().map_or(0, |last| last.at))
+            }
+        }
+    }
+
     /// The hash of the events so far; `None` without [`Self::with_hash`].
     #[must_use]
     pub fn hash(&self) -> Option<TraceHash> {

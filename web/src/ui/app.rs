@@ -10,11 +10,14 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::model::{ManualPage, PageDialog, PageView, Screen, Tab};
-use crate::session::{LessonView, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{
+    LessonView, SessionCommand, Store, View, use_class, use_lecture, use_store, use_view,
+};
 use crate::ui::cluster::client::{self, Request};
 use crate::ui::cluster::legend::Explainer;
 use crate::ui::cluster::playback::Playback;
 use crate::ui::cluster::quick_actions::ViewsWithActions;
+use crate::ui::cluster::replaying::Replaying;
 use crate::ui::cluster::rules::Catalogue;
 use crate::ui::cluster::tools::drawer::Drawer;
 use crate::ui::cluster::views::is_mesh;
@@ -114,20 +117,19 @@ fn Page() -> Html {
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
     // When the nodes are drawn as a network, the panel has no column for each of them, and so needs no extra width.
     let is_network = use_view(is_mesh);
-    let sends_to_phones = use_view(|view| {
-        let is_open = view.class.opened().is_some();
-        is_open
+    let sends_to_phones = use_class(|class, view| {
+        class.opened().is_some()
             && view.screen.has_votes()
             && view.screen.shows_run()
             && (view.throttled.lesson.is_some() || view.shows_slide())
     });
-    let joining = use_view(|view| {
-        let class = view.presented_class()?;
-        (view.class.shows_code() || !class.has_started).then_some(class)
+    let joining = use_class(|class, view| {
+        let report = class.presented(view)?;
+        (class.shows_code() || !report.has_started).then_some(report)
     })
     .and_then(|class| Some((class.address.clone()?, class)));
     let table = use_view(View::edited_table);
-    let has_lecture = use_view(|view| view.lecture.plan().is_some());
+    let has_lecture = use_lecture(|lecture, _| lecture.plan().is_some());
     let outline = has_lecture.then(|| html! {
         <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()}
             test_id="outline-dialog">
@@ -139,8 +141,12 @@ fn Page() -> Html {
     let storage_warning = use_storage_warning();
     // The cluster has its notices in the panel, and the projector below the picture. Other pages have them at the top.
     let mut has_own_notices = false;
+    let is_replaying = use_view(|view| view.replay.is_some()) && screen.shows_run();
+    let has_tool = use_view(|view| view.drawer.is_some_and(|tab| tab != Tab::Console));
+    let has_wide_panel = is_real || has_marks && has_tool;
     let main = match (screen, table) {
         _ if is_real => html! { <Attached /> },
+        _ if is_replaying => html! { <Replaying /> },
         (Screen::Learn, _) => html! { <LearnPage /> },
         (Screen::Exam, _) => html! { <ExamPage /> },
         (Screen::Explore(_), _) => html! { <ExplorePage /> },
@@ -204,7 +210,8 @@ fn Page() -> Html {
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
             data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
-            data-lesson={has_lesson.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
+            data-lesson={has_lesson.to_string()} data-task={has_task.to_string()} data-wide-panel={has_wide_panel.then_some("true")}
+            {ondrop} {ondragover}>
             <InLanguage>{ content }{ outline }{ search }</InLanguage>
             <Blank />
             <Speaker />

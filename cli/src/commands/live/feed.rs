@@ -12,7 +12,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use glassraft_base::Micros;
 use glassraft_console::{Console, ConsoleEntry, EntryId, OutputLimits};
-use glassraft_run::{Catalogs, Checkpoint, ClusterReport, Run, report_text};
+use glassraft_explanation::narration::recent_keys;
+use glassraft_run::{Catalogs, Checkpoint, ClusterReport, Overview, Run, report_text};
 use glassraft_share::PackedLog;
 use glassraft_share::run_log::{self, Mark};
 use serde_json::json;
@@ -23,6 +24,9 @@ const MARK_INTERVAL_US: Micros = 50_000;
 
 /// The time between two checkpoints.
 const CHECKPOINT_INTERVAL_US: Micros = 1_000_000;
+
+/// How many keys a tab shows while it replays the run.
+const OVERVIEW_KEYS: usize = 8;
 
 /// The maximum number of lines typed at a real cluster that are kept.
 const MAX_ENTRIES: u64 = 200;
@@ -36,7 +40,7 @@ struct State {
     mark: String,
     /// The entries that the console still has, each with the version at which it changed.
     entries: BTreeMap<EntryId, (u64, String)>,
-    /// The catalogs of a real cluster, with the version at which they changed.
+    /// The catalogs of a real cluster or the overview of a simulated one, with the version at which they changed.
     catalogs: (u64, String),
     version: u64,
     /// The console has forgotten the entries before this one.
@@ -48,6 +52,11 @@ impl State {
         self.version += 1;
         let line = json!({ "entry": entry.for_user() }).to_string() + "\n";
         self.entries.insert(entry.id, (self.version, line));
+    }
+
+    fn show_catalogs(&mut self, line: String) {
+        self.version += 1;
+        self.catalogs = (self.version, line);
     }
 
     fn keep_entries(&mut self, is_kept: impl Fn(EntryId) -> bool) {
@@ -159,10 +168,7 @@ impl Board {
 
     pub(super) fn show_catalogs(&self, catalogs: &Catalogs) {
         let line = format!("catalogs {}\n", report_text(catalogs));
-        let mut state = lock(&self.state);
-        state.version += 1;
-        state.catalogs = (state.version, line);
-        drop(state);
+        lock(&self.state).show_catalogs(line);
         let _no_page = self.changes.send(());
     }
 
@@ -243,6 +249,8 @@ impl Publisher {
             self.checked_at = now;
             mark.checkpoint = Some(Checkpoint::of(run));
             self.add(&(run_log::mark_line(&mark) + "\n"));
+            let overview = Overview::of(run, &recent_keys(run.frame(), OVERVIEW_KEYS));
+            lock(&self.state).show_catalogs(json!({ "overview": overview }).to_string() + "\n");
         }
         let entries = self.changed_entries(console);
         let is_quiet = !self.has_new_lines && entries.is_empty();

@@ -13,12 +13,13 @@ use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurableState, DurationRange, NodeEvent, RestoredState,
 };
+use serde::{Deserialize, Serialize};
 
 use super::shared_keyspace::apply_all;
 use super::{Keyspace, LeaseTimers, SharedKeyspace, SharedLog};
 
 /// Whether a node is running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NodeState {
     /// The node is running in this role.
     Up(Role),

@@ -9,7 +9,7 @@ use web_sys::{
     Element, Event, FocusOptions, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit,
     MouseEvent, SvgElement,
 };
-use yew::{NodeRef, TargetCast};
+use yew::{NodeRef, TargetCast, hook, use_effect_with};
 
 /// The time that a section gets to draw its content after it has opened, in ms.
 const OPENING_MS: u32 = 20;
@@ -179,6 +179,22 @@ pub fn is_selection_empty() -> bool {
 
 pub(crate) fn set_root_attribute(name: &str, value: &str) {
     let _never_fails = document_element().set_attribute(name, value);
+}
+
+/// Gives the page's root this attribute for as long as the component is shown and `is_set` holds.
+#[hook]
+pub fn use_root_attribute(name: &'static str, is_set: bool) {
+    use_effect_with(is_set, move |is_set| {
+        let is_own = *is_set;
+        if is_own {
+            set_root_attribute(name, "");
+        }
+        move || {
+            if is_own {
+                let _never_fails = document_element().remove_attribute(name);
+            }
+        }
+    });
 }
 
 /// Sets a style property of an element. The content security policy allows this, whereas it forbids a `style` attribute.

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
-use gloo::utils::{document, window};
+use gloo::utils::{document, document_element, window};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, HtmlIFrameElement, MutationObserver, MutationObserverInit};
@@ -70,6 +70,12 @@ fn fit(frame: &HtmlIFrameElement) -> Option<()> {
 fn copy(page: &Element, frame: &HtmlIFrameElement) -> Option<()> {
     let content = frame.content_document()?;
     follow_root(&content);
+    // The page's root says how large its letters are.
+    let root = content.document_element()?;
+    for name in ["data-presenting", "data-joining", "data-projected"] {
+        root.toggle_attribute_with_force(name, document_element().has_attribute(name))
+            .ok()?;
+    }
     follow_root(&frame.owner_document()?);
     let body = content.body()?;
     body.set_class_name("mirrored");

@@ -3,6 +3,7 @@
 //! A browser may refuse many of them, for example in a sandboxed frame. Each function then
 //! has a sensible result, so that callers need not handle errors.
 
+mod animation;
 mod canvas;
 mod detached_rendering;
 mod documents;
@@ -29,13 +30,15 @@ mod start_button;
 mod trace;
 mod undo_key;
 
+pub use animation::{Animation, Keyframe};
 pub use canvas::{Canvas, svg_address};
 pub use detached_rendering::{draw_at_once, xml};
 pub use documents::{OpenError, open_documents, open_with_bytes};
 pub use dom::{
     blur, bring_into_view, clicked_key, focus_in_place, focus_named, focus_named_in_place,
     focus_named_once_drawn, is_in_sight, is_selection_empty, move_focus, press, release_focus,
-    scroll_to_named_once_drawn, scroll_to_top, set_style, show_what_opens, value_of_named,
+    scroll_to_named_once_drawn, scroll_to_top, set_style, show_what_opens, use_root_attribute,
+    value_of_named,
 };
 pub use encoder::{Encoder, can_write};
 pub use environment::{

@@ -34,7 +34,7 @@ const INHERITED: [&str; 13] = [
 const OWN: [(&str, &str); 2] = [("opacity", "1"), ("text-decoration-line", "none")];
 
 /// The drawing that a CSS selector finds on the page, as the text of an SVG file. The elements that
-/// match `controls` are left out.
+/// match `controls` are left out, and a layer that lies over the drawing becomes a part of it.
 pub fn svg_file(
     selector: &str,
     controls: &str,
@@ -44,6 +44,12 @@ pub fn svg_file(
 ) -> Option<String> {
     let drawing = document().query_selector(selector).ok()??;
     let file = styled_copy(&drawing, controls).ok()?;
+    if let Some(layer) = layer_over(&drawing) {
+        let copy = styled_copy(&layer, controls).ok()?;
+        file.append_child(&copy).ok()?;
+    }
+    let ground = background(&drawing).ok()?;
+    file.prepend_with_node_1(&ground).ok()?;
     // Chinese and Japanese draw some of the same characters differently.
     file.set_attribute("lang", language).ok()?;
     for (name, text) in [("desc", description), ("title", title)] {
@@ -52,6 +58,11 @@ pub fn svg_file(
         file.prepend_with_node_1(&element).ok()?;
     }
     XmlSerializer::new().ok()?.serialize_to_string(&file).ok()
+}
+
+fn layer_over(drawing: &Element) -> Option<Element> {
+    let picture = drawing.closest(".picture").ok()??;
+    picture.query_selector(":scope > .layer").ok()?
 }
 
 fn styled_copy(drawing: &Element, controls: &str) -> Result<Element, JsValue> {
@@ -70,12 +81,15 @@ fn styled_copy(drawing: &Element, controls: &str) -> Result<Element, JsValue> {
             finish(&style_of(element)?, copy)?;
         }
     }
+    Ok(file)
+}
+
+fn background(drawing: &Element) -> Result<Element, JsValue> {
     let background = document().create_element_ns(Some(SVG), "rect")?;
     background.set_attribute("width", "100%")?;
     background.set_attribute("height", "100%")?;
     background.set_attribute("fill", &background_of(drawing)?)?;
-    file.prepend_with_node_1(&background)?;
-    Ok(file)
+    Ok(background)
 }
 
 fn descendants(element: &Element) -> Result<Vec<Element>, JsValue> {

@@ -14,7 +14,7 @@ use glassraft_share::{Position, Start};
 use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
-    ClientWrite, Destination, FuturesCommand, Inspection, Item, Notice, PageView, QuizKind,
+    ClientWrite, Destination, FuturesCommand, Inspection, Item, Notice, PageView, Prompt, QuizKind,
     SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
 };
 use crate::texts::Voice;
@@ -130,6 +130,10 @@ pub enum SessionCommand {
     /// A command about the class that votes.
     Class(ClassCommand),
 
+    /// Asks something in place of the sentence above the view, or shows that sentence again.
+    Ask(Option<Prompt>),
+    /// Changes the client's form.
+    Form(FormCommand),
     /// A command of the lecturer.
     Lecture(LectureCommand),
     /// Shows something of a test of programs in place of the view, or the view again.
@@ -273,6 +277,7 @@ groups! {
     ExperimentCommand => SessionCommand::Experiment,
     TraceCommand => SessionCommand::Trace,
     ClassCommand => SessionCommand::Class,
+    FormCommand => SessionCommand::Form,
     LectureCommand => SessionCommand::Lecture,
     ExamCommand => SessionCommand::Exam,
     PlanCommand => LectureCommand::Plan,
@@ -280,10 +285,4 @@ groups! {
     TableCommand => ExamCommand::Table,
     ChangeCommand => ExamCommand::Change,
     ExploreCommand => ExamCommand::Explore,
-}
-
-impl From<FormCommand> for SessionCommand {
-    fn from(command: FormCommand) -> Self {
-        LectureCommand::Form(command).into()
-    }
 }

@@ -3,7 +3,6 @@
 use crate::model::{CommandError, Notice, Prompt};
 
 use super::command::{LearnCommand, SessionCommand, TraceCommand};
-use super::teach::lecture::LectureCommand;
 
 #[derive(Clone, Copy)]
 pub(super) struct Properties {
@@ -82,7 +81,7 @@ impl Properties {
             | C::ReturnToLesson
             | C::ShowMoment(_)
             | C::ShowBranchAt(..)
-            | C::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
+            | C::Ask(Some(Prompt::Hand(_)))
             | C::HashBranches
             | C::CompareBranches(_) => Self {
                 pauses: true,
@@ -135,6 +134,8 @@ impl Properties {
             | C::Trace(_)
             | C::Experiment(_)
             | C::Class(_)
+            | C::Ask(_)
+            | C::Form(_)
             | C::Lecture(_)
             | C::Inspect(_)
             | C::SwitchBranch(_)

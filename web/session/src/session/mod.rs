@@ -15,16 +15,18 @@
 //! | [`cluster::time::playback`] | the shown moment, the steps, the pace and the caption |
 //!
 //! [`Store`] drives the session that is on the screen, and keeps the others, such as the user's own run during a lesson. It executes
-//! [`SessionCommand`]s, advances the run once per animation frame, and publishes an immutable [`View`] to the components. For anything
-//! else, [`Store::query`] lends them a shared reference to the session.
+//! [`SessionCommand`]s, and advances the run. When something has happened, it publishes an immutable [`View`] to the components. In
+//! between, only the few that move something follow its [`Clock`]. For anything else, [`Store::query`] lends them the session.
 //!
 //! [`exam`] has the tools of *Exam practice*, [`teach`] the [lecture](teach::lecture) and the votes of the [class](teach::class), and
 //! [`shared`] the [videos](shared::video).
 //!
-//! The lecture, the class and the exam tools outlive a run, so their states are parts of the view. Each has private fields and
-//! executes its own commands. For anything beyond itself, it returns effects that the store carries out.
+//! The lecture, the class and the exam tools outlive a run, so the store keeps them beside the session, and their components
+//! read them through hooks of their own. Each has private fields and executes its own commands. For anything beyond itself, it returns
+//! effects that the store carries out.
 
 mod acting;
+mod clock;
 mod cluster;
 mod command;
 mod command_properties;
@@ -39,6 +41,7 @@ mod tests;
 mod throttled_view;
 mod view;
 
+pub use clock::{Clock, SteadyPace};
 pub use cluster::captions::choice::BROKEN_SHOWN_US;
 pub use cluster::captions::lesson_caption::pause_text;
 pub use cluster::captions::reading_time::{READING_MS, reading_ms};
@@ -57,7 +60,7 @@ pub use cluster::why_state::WhyCommand;
 pub use command::{
     AssignmentCommand, ExperimentCommand, LearnCommand, SessionCommand, TraceCommand,
 };
-pub use exam::{ChangeCommand, ExploreCommand, PracticeCommand, TableCommand};
+pub use exam::{ChangeCommand, ExamState, ExploreCommand, PracticeCommand, TableCommand};
 pub use learn::lab_trace::{OpenTrace, TraceSource, TraceState};
 pub use learn::lesson_view::LessonView;
 pub use learn::side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
@@ -65,10 +68,12 @@ pub use learn::task_progress::{EarlierAttempt, TaskView};
 pub use shared::video::{Shot, Video};
 pub use state::Session;
 pub use store::{
-    RunCopies, Store, load_language, take_wanted_language, use_branches, use_store, use_view,
+    RunCopies, Store, load_language, take_wanted_language, use_branches, use_class, use_clock,
+    use_exam, use_lecture, use_store, use_traffic, use_view,
 };
-pub use teach::class::ClassCommand;
-pub use teach::lecture::{LectureCommand, PlanCommand, Turn};
+pub use teach::class::{ClassCommand, ClassState};
+pub use teach::lecture::{LectureCommand, LectureState, PlanCommand, Turn};
 pub use view::{
-    EventDetail, EventRow, FollowedCluster, QuestionState, ThrottledView, View, Violation,
+    EventDetail, EventRow, FollowedCluster, QuestionState, ReplayStatus, ThrottledView, View,
+    Violation,
 };

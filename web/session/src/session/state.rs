@@ -28,6 +28,7 @@ use super::cluster::what_happens_if::Questions;
 use super::cluster::{completion, why};
 use super::learn::coursework::Coursework;
 use super::learn::lesson_view::LessonView;
+use super::view::ReplayStatus;
 
 /// A run with all that belongs to it.
 ///
@@ -143,6 +144,34 @@ impl Session {
             self.coursework.arrive(player);
         }
         Ok(())
+    }
+
+    /// How far the run has been replayed, if the user has to wait for that before there is anything to see.
+    pub(super) fn replay_status(&self) -> Option<ReplayStatus> {
+        if let Some(remote) = &self.remote {
+            return (remote.is_replaying && self.player.follows()).then(|| ReplayStatus {
+                at: self.player.end(),
+                end: remote.follower.end(),
+                overview: remote.overview.clone(),
+            });
+        }
+        let replay = self.player.opening_replay()?;
+        Some(ReplayStatus {
+            at: replay.progress().at,
+            end: replay.end()?,
+            overview: None,
+        })
+    }
+
+    /// Shows the moment that the replay of a live cluster has reached, because commands refer to the shown moment.
+    pub(super) fn show_replayed(&mut self) {
+        let is_replaying = self
+            .remote
+            .as_ref()
+            .is_some_and(|remote| remote.is_replaying);
+        if is_replaying && self.player.follows() {
+            self.player.show_newest();
+        }
     }
 
     /// Whether work goes on in the background.

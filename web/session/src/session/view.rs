@@ -1,4 +1,4 @@
-//! The view of a session that the app draws: immutable, and cheap to clone.
+//! The view of a session that the app draws: immutable, and cheap to clone. It is published only when something has happened.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
+use glassraft_experiments::Experiment;
 use glassraft_explanation::knowledge::Knowledge;
 use glassraft_explanation::narration::{Caption, Situation};
 use glassraft_explanation::outcome::Standing;
@@ -13,8 +14,8 @@ use glassraft_lessons::lesson::{Invitation, StudentAction, ViewKind};
 use glassraft_lessons::questions::WhatIf;
 use glassraft_run::check::Explanation;
 use glassraft_run::{
-    Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
-    StepBy, StepKind,
+    Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, Overview,
+    RaftStep, StepBy, StepKind,
 };
 use glassraft_share::Start;
 use glassraft_world::promises::Promise;
@@ -22,26 +23,24 @@ use glassraft_world::{EventId, Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    ClassReport, Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView,
-    Progress, Prompt, Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab, TableDraft,
-    TableTopic, Theme, Undoable, ViewChoice, reads_like_question,
+    Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView, Progress, Prompt,
+    Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab, TableDraft, TableTopic, Theme, Undoable,
+    ViewChoice, reads_like_question,
 };
 use crate::texts::{Phrase, Voice};
 
 use super::cluster::captions::latest_sentence::TimedCaption;
 use super::cluster::captions::stop_and_story::Insight;
+use super::cluster::client_form::FormState;
 use super::cluster::replies::ClientReply;
 use super::cluster::time::branch_comparison::BranchFindings;
 use super::cluster::time::timeline::TimelineWindow;
 use super::cluster::time::wait::WaitStatus;
 use super::cluster::undo_stack::Ending;
 use super::cluster::why_state::WhyState;
-use super::exam::ExamState;
 use super::learn::lab_trace::OpenTrace;
 use super::learn::lesson_view::LessonView;
 use super::learn::task_progress::TaskView;
-use super::teach::class::ClassState;
-use super::teach::lecture::LectureState;
 
 /// Everything that the app shows.
 #[derive(Clone)]
@@ -55,9 +54,14 @@ pub struct View {
     pub screen: Screen,
     /// The screen to which closing the current one leads.
     pub(super) came_from: Screen,
-    pub lecture: LectureState,
-    pub class: ClassState,
-    pub exam: ExamState,
+    /// What is asked in place of the sentence above the view.
+    pub prompt: Option<Rc<Prompt>>,
+    /// The client's form.
+    pub form: Rc<FormState>,
+    /// What a lecture means for the run.
+    pub projection: Projection,
+    /// The table of logs that the screen edits or asks about.
+    pub(super) table: Option<Rc<TableDraft>>,
     pub why: WhyState,
     /// The trace of a lab that was opened last.
     pub trace: Option<OpenTrace>,
@@ -94,13 +98,11 @@ pub struct View {
     pub live: bool,
     /// Whether work goes on in the background.
     pub busy: bool,
-    /// The shown time.
+    /// How far a long run has been replayed, while there is nothing else to show of it.
+    pub replay: Option<ReplayStatus>,
+    /// The time at which this view was made. The [`Clock`](super::Clock) has the present one.
     pub now: Micros,
-    /// The newest time.
-    pub end: Micros,
-    /// The start of the timeline's window.
-    pub window_start: Micros,
-    /// The state of the cluster at the shown time.
+    /// The state of the cluster at that time.
     pub frame: Frame,
     /// Recent replies to clients, oldest first.
     pub replies: Rc<VecDeque<ClientReply>>,
@@ -192,6 +194,26 @@ pub struct ThrottledView {
     pub cluster: Option<FollowedCluster>,
 }
 
+/// What a lecture means for the run. The lecture itself is the store's.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Projection {
+    pub(super) shows_slide: bool,
+    pub(super) asks_without_picture: bool,
+    pub(super) is_improvising: bool,
+    /// Whether the present part of the lecture is a question of the lecturer's own.
+    pub is_own_vote: bool,
+}
+
+/// The progress of a replay that the user has to wait for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReplayStatus {
+    /// The time that the replay has reached, and the time at which it ends.
+    pub at: Micros,
+    pub end: Micros,
+    /// The present state of the live cluster whose run is replayed.
+    pub overview: Option<Rc<Overview>>,
+}
+
 /// The cluster of a process, as the app follows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FollowedCluster {
@@ -257,7 +279,7 @@ impl View {
         if self.screen != Screen::Table {
             return None;
         }
-        self.exam.table().cloned()
+        self.table.clone()
     }
 
     /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
@@ -265,7 +287,7 @@ impl View {
         if self.screen != Screen::TableVote {
             return None;
         }
-        let draft = self.exam.table()?;
+        let draft = self.table.as_ref()?;
         // The run must not show through while the lesson is still being prepared.
         let lesson = self.throttled.lesson.as_ref();
         let pause = lesson.map(|lesson| lesson.pauses[lesson.current]);
@@ -295,14 +317,14 @@ impl View {
 
     /// Whether the client's form has been opened.
     pub fn asks_for_request(&self) -> bool {
-        self.lecture
-            .prompt()
+        self.prompt
+            .as_ref()
             .is_some_and(|prompt| **prompt == Prompt::Request)
     }
 
     /// The last typed write with its error, if it has failed by the shown moment.
     pub fn failed_write(&self) -> Option<(&Draft, &str)> {
-        let sent = self.lecture.form().sent.as_ref()?;
+        let sent = self.form.sent.as_ref()?;
         let error = if self.setup.system == SystemKind::Maelstrom {
             // Frames do not follow the requests to a student's program, but its run has no other branches either.
             let mut entries = self.entries.iter();
@@ -320,13 +342,13 @@ impl View {
     /// What the form holds. The text of a write that has failed comes back.
     pub fn draft(&self) -> &Draft {
         self.failed_write()
-            .map_or(&self.lecture.form().draft, |(draft, _)| draft)
+            .map_or(&self.form.draft, |(draft, _)| draft)
     }
 
     /// Whether all of "What happens if …" is open.
     pub fn lists_questions(&self) -> bool {
-        self.lecture
-            .prompt()
+        self.prompt
+            .as_ref()
             .is_some_and(|open| **open == Prompt::WhatIf)
     }
 
@@ -440,18 +462,33 @@ impl View {
         }
     }
 
-    /// Whether phones vote on what the projector shows.
-    pub fn has_class(&self) -> bool {
-        self.presented_class().is_some_and(|class| class.phones > 0)
+    /// Whether a lecture is open, but something else is shown.
+    pub fn is_improvising(&self) -> bool {
+        self.projection.is_improvising
     }
 
-    /// The class that is open, while the app is presented.
-    pub fn presented_class(&self) -> Option<Rc<ClassReport>> {
-        let opened = self.class.opened();
-        if self.page != PageView::Presenting {
+    /// Whether a slide of a lecture or the takeaway of a lesson covers the run.
+    pub fn shows_slide(&self) -> bool {
+        self.projection.shows_slide
+    }
+
+    /// Whether the lecturer asks a question that has nothing to do with the run.
+    pub fn asks_without_picture(&self) -> bool {
+        self.projection.asks_without_picture
+    }
+
+    /// The experiment whose chart the lesson shows in place of its run. Until playback reaches the chart's pause, the run is shown.
+    pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
+        let lesson = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
+        let is_there = self.throttled.frame.events == lesson.pauses[lesson.current].position.events;
+        if !is_there {
             return None;
         }
-        opened.cloned()
+        lesson.charts[lesson.current].clone()
+    }
+
+    pub(super) fn form_mut(&mut self) -> &mut FormState {
+        Rc::make_mut(&mut self.form)
     }
 
     /// Whether light letters stand on a dark ground.

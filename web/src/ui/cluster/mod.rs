@@ -15,6 +15,7 @@ mod programs;
 pub(crate) mod prompt;
 pub(crate) mod quick_actions;
 pub(crate) mod real_etcd;
+pub(crate) mod replaying;
 pub(crate) mod rules;
 pub(crate) mod side_panel;
 pub(crate) mod tools;

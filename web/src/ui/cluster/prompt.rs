@@ -18,7 +18,7 @@ pub(crate) struct PromptedProps {
 /// The open prompt, if there is one.
 #[component]
 pub(crate) fn Prompted(props: &PromptedProps) -> Html {
-    let prompt = use_view(|view| view.lecture.prompt().cloned());
+    let prompt = use_view(|view| view.prompt.clone());
     match prompt.as_deref() {
         Some(&Prompt::Hand(node)) => html! { <HandForm key={node.number()} {node} /> },
         Some(Prompt::Request) if !props.has_form => html! { <ClientForm is_prompt=true /> },

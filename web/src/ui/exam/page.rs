@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 use crate::model::Mistake;
 use crate::session::{
-    ChangeCommand, ExploreCommand, PracticeCommand, Store, TableCommand, use_store, use_view,
+    ChangeCommand, ExploreCommand, PracticeCommand, Store, TableCommand, use_exam, use_store,
+    use_view,
 };
 use crate::texts::{self, exam, explore, phrase};
 use crate::ui::exam::log_table::TableTile;
@@ -21,7 +22,8 @@ use crate::words::rules::{Rule, RuleWords as _};
 #[component]
 pub(crate) fn ExamPage() -> Html {
     let store = use_store();
-    let (table, progress) = use_view(|view| (view.exam.table().cloned(), view.progress.clone()));
+    let table = use_exam(|exam| exam.table().cloned());
+    let progress = use_view(|view| view.progress.clone());
     html! {
         <Hub name="exam" headline={exam::headline()}>
             { questions(&store, &progress.practice) }

@@ -13,7 +13,7 @@ use crate::model::{
 };
 use crate::session::{
     ClassCommand, FollowedCluster, LearnCommand, LessonView, SessionCommand, Store, View,
-    use_store, use_view,
+    use_class, use_lecture, use_store, use_view,
 };
 use crate::texts::{self, Piece, Voice, phrase};
 use crate::ui::cluster::actions::on_click;
@@ -45,8 +45,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         texts::header::back_to_live_cluster()
     };
     let has_lesson = use_view(|view| view.throttled.lesson.is_some()) && screen.shows_run();
-    let has_lecture = use_view(|view| view.lecture.plan().is_some());
-    let may_vote = use_view(|view| view.class.report().is_some() && view.question().is_none());
+    let has_lecture = use_lecture(|lecture, _| lecture.plan().is_some());
+    let may_vote = use_class(|class, view| class.report().is_some() && view.question().is_none());
     let (voice, theme) = use_view(|view| (view.voice, view.theme));
     let opens = |dialog: PageDialog| props.on_dialog.reform(move |_: MouseEvent| dialog);
 

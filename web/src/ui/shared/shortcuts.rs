@@ -109,7 +109,7 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if let Some(name) = browser::undo_key(event)
         && !is_in("dialog[open]")
     {
-        return undo_command(name, &store.view()).map(KeyAction::Send);
+        return undo_command(name, store).map(KeyAction::Send);
     }
     // No other key acts on the run behind the questions.
     let view = store.view();
@@ -135,10 +135,10 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     if is_in(TYPING) && !plays && key != "Escape" {
         return None;
     }
-    if store.view().lecture.is_blank() && !is_modifier(&key) {
+    if store.lecture().is_blank() && !is_modifier(&key) {
         return Some(KeyAction::Send(LectureCommand::ToggleBlank.into()));
     }
-    if (key == " " || key == "Enter" && store.view().lecture.prompt().is_some()) && is_in(PRESSED) {
+    if (key == " " || key == "Enter" && store.view().prompt.is_some()) && is_in(PRESSED) {
         return None;
     }
     if is_in(SCROLLING) && (key.starts_with("Page") || key.starts_with("Arrow")) {
@@ -183,10 +183,11 @@ fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
 }
 
 /// The command for *Undo* or *Redo*, which change only a run that is in sight.
-fn undo_command(key: &str, view: &View) -> Option<SessionCommand> {
+fn undo_command(key: &str, store: &Store) -> Option<SessionCommand> {
+    let view = store.view();
     let is_hidden = view.is_covered() || view.shows_slide() || view.side_by_side().is_some();
     match key {
-        _ if is_hidden || view.lecture.is_blank() => None,
+        _ if is_hidden || store.lecture().is_blank() => None,
         "Undo" => view.throttled.undoable.and(Some(SessionCommand::Undo)),
         _ => view.throttled.redoable.and(Some(SessionCommand::Redo)),
     }
@@ -214,7 +215,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     Some(match key {
         "t" | "T" => OPEN_FORM,
         "m" | "M" => SessionCommand::EnlargeCatalogs(!view.view_choice.has_enlarged_catalogs()),
-        "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
+        "i" | "I" => SessionCommand::Ask(Some(Prompt::WhatIf)),
         "j" | "J" => SessionCommand::NextPhase,
         "p" | "P" => pause_or_wake(view)?,
         // A page that is served by a process with a cluster of its own starts no other cluster.
@@ -249,8 +250,8 @@ fn common_key(key: &str, view: &View) -> Option<SessionCommand> {
 
 /// The keys that answer or end a prompt. Those of its inputs do not come here.
 fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
-    let close = SessionCommand::Lecture(LectureCommand::Ask(None));
-    let command = match (view.lecture.prompt()?.as_ref(), key) {
+    let close = SessionCommand::Ask(None);
+    let command = match (view.prompt.as_ref()?.as_ref(), key) {
         (Prompt::Request, "Escape") => return Some(KeyAction::CloseForm),
         (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
         (Prompt::Request, "Enter") => return Some(KeyAction::WriteDraft),
@@ -267,12 +268,14 @@ fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
 }
 
 /// The keys of a lecturer whose class votes.
-fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
-    let class = view.class.report()?;
+fn class_key(key: &str, store: &Store) -> Option<SessionCommand> {
+    let view = store.view();
+    let state = store.class();
+    let class = state.report()?;
     if class.address.is_none() || view.page != PageView::Presenting {
         return None;
     }
-    let shows_code = view.class.shows_code() || !class.has_started;
+    let shows_code = state.shows_code() || !class.has_started;
     Some(match key {
         " " | "ArrowRight" | "PageDown" | "Enter" if !class.has_started => {
             ClassCommand::Start.into()
@@ -318,7 +321,8 @@ fn letters_type(view: &View) -> bool {
 }
 
 /// The command for a key in a lesson, where the arrows and a slide remote move between the pauses.
-fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
+fn lesson_key(key: &str, store: &Store) -> Option<SessionCommand> {
+    let view = &store.view();
     let lesson = view.throttled.lesson.as_ref()?;
     Some(match key {
         "ArrowRight" | "PageDown" if lesson.left && view.steps_on_beside_lesson() => return None,
@@ -327,7 +331,13 @@ fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
         "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
         "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,
         // When the class votes by phone, letters choose no answer, and keep their meanings of the presenter mode.
-        _ if view.has_class() => return None,
+        _ if store
+            .class()
+            .presented(view)
+            .is_some_and(|class| class.phones > 0) =>
+        {
+            return None;
+        }
         _ => return answer(key, lesson),
     })
 }
@@ -365,8 +375,9 @@ fn turn_answer(view: &View, reveals: bool) -> Option<SessionCommand> {
 }
 
 /// The keys of an open lecture, which also work while the lecturer improvises.
-fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
-    let is_presented = view.lecture.plan().is_some() && view.page == PageView::Presenting;
+fn plan_key(key: &str, store: &Store) -> Option<KeyAction> {
+    let view = store.view();
+    let is_presented = store.lecture().plan().is_some() && view.page == PageView::Presenting;
     match key {
         "0" if view.is_improvising() => Some(KeyAction::Send(PlanCommand::Return.into())),
         "o" | "O" if is_presented => Some(KeyAction::OpenDialog(PageDialog::Outline)),
@@ -375,9 +386,10 @@ fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
 }
 
 /// The command for a key while a slide is shown. No key acts on a run that the class cannot see.
-fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
+fn slide_key(key: &str, store: &Store) -> Option<SessionCommand> {
+    let view = &store.view();
     let asked = view.asks_without_picture() && !view.shows_slide();
-    let guess = asked.then(|| lesson_key(key, view)).flatten();
+    let guess = asked.then(|| lesson_key(key, store)).flatten();
     guess.or_else(|| match key {
         " " | "ArrowRight" | "PageDown" => Some(SessionCommand::NextPause),
         "ArrowLeft" | "PageUp" => Some(SessionCommand::PreviousPause),
@@ -392,7 +404,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
 
 fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
     let view = store.view();
-    if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, &view)) {
+    if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, store)) {
         return Some(action);
     }
     if key == "Escape" && shown_notice(&view).is_some() {
@@ -402,26 +414,26 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
         return Some(KeyAction::OpenDialog(PageDialog::Help));
     }
     if view.is_covered() {
-        let command = class_key(key, &view).or_else(|| cover_key(key, &view));
+        let command = class_key(key, store).or_else(|| cover_key(key, &view));
         return command.map(KeyAction::Send);
     }
     if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
-        let toggle = LectureCommand::ShowSpeaker(!view.lecture.has_speaker());
+        let toggle = LectureCommand::ShowSpeaker(!store.lecture().has_speaker());
         return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
     }
     // While the code for the phones covers the run, only its pace can be changed.
-    let class = view.presented_class();
-    if class.is_some_and(|open| view.class.shows_code() || !open.has_started)
+    let class = store.class().presented(&view);
+    if class.is_some_and(|open| store.class().shows_code() || !open.has_started)
         && !matches!(key, "+" | "-")
     {
-        return class_key(key, &view).map(KeyAction::Send);
+        return class_key(key, store).map(KeyAction::Send);
     }
     if view.side_by_side().is_some() {
-        let command = class_key(key, &view).or_else(|| cover_key(key, &view));
+        let command = class_key(key, store).or_else(|| cover_key(key, &view));
         return command.map(KeyAction::Send);
     }
     if view.shows_slide() || view.asks_without_picture() {
-        let command = class_key(key, &view).or_else(|| slide_key(key, &view));
+        let command = class_key(key, store).or_else(|| slide_key(key, store));
         return command.map(KeyAction::Send);
     }
     if view.report().is_some() {
@@ -431,8 +443,8 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
     // A lesson's keys come before the presenter's, so that `B` chooses an answer to an open question rather than blanking the screen.
     let special = why_key(key, &view)
         .or_else(|| futures_key(key, &view))
-        .or_else(|| class_key(key, &view))
-        .or_else(|| lesson_key(key, &view))
+        .or_else(|| class_key(key, store))
+        .or_else(|| lesson_key(key, store))
         .or_else(|| write_key(key, store))
         .or_else(|| presenter_key(key, &view));
     if let Some(command) = special {

@@ -4,7 +4,9 @@ use glassraft_component::component;
 use glassraft_lessons::lecture::{Content, Part};
 use yew::prelude::*;
 
-use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
+use crate::session::{
+    ClassCommand, PlanCommand, SessionCommand, use_class, use_lecture, use_store,
+};
 use crate::ui::shared::video::LectureHandout;
 use crate::ui::shared::widgets::{Button, CopyButton, DialogContentProps, phrase_html};
 use crate::{browser, texts, words};
@@ -12,8 +14,8 @@ use crate::{browser, texts, words};
 #[component]
 pub(crate) fn Outline(props: &DialogContentProps) -> Html {
     let store = use_store();
-    let shown = use_view(|view| view.lecture.plan().cloned());
-    let may_vote = use_view(|view| view.class.can_open());
+    let shown = use_lecture(|lecture, _| lecture.plan().cloned());
+    let may_vote = use_class(|class, _| class.can_open());
     let prints = use_state_eq(|| false);
     let Some(plan) = shown else {
         return html! {};

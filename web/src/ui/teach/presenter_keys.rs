@@ -8,7 +8,9 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::model::Prompt;
-use crate::session::{SessionCommand, Store, Turn, View, use_store, use_view};
+use crate::session::{
+    LectureState, SessionCommand, Store, Turn, View, use_lecture, use_store, use_view,
+};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::cluster::actions::{is_cut, paused_node};
 use crate::ui::shared::widgets::{key_button, key_hint};
@@ -66,7 +68,7 @@ pub(crate) fn KeyLine() -> Html {
     });
     let (prompt, paused) = use_view(|view| {
         (
-            view.lecture.prompt().cloned(),
+            view.prompt.clone(),
             if view.seen_by().is_none() {
                 paused_node(&view.frame)
             } else {
@@ -75,9 +77,10 @@ pub(crate) fn KeyLine() -> Html {
         )
     });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
-    let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
+    let turn = use_lecture(LectureState::turn_onwards);
+    let is_improvising = use_view(View::is_improvising);
     let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());
-    let part = use_view(|view| view.followed_plan().map(|plan| plan.place.part));
+    let part = use_lecture(|lecture, view| lecture.followed_plan(view).map(|plan| plan.place.part));
     let is_needed = prompt.is_some()
         || is_improvising
         || part == Some(0)
@@ -220,8 +223,9 @@ fn space_button(store: &Store, command: SessionCommand, label: &'static str) -> 
 
 /// The few keys that work while no run is in sight.
 fn slide_keys(store: &Store, view: &View) -> Html {
-    let turn = view.turn_onwards();
-    let plan = view.followed_plan();
+    let lecture = store.lecture();
+    let turn = lecture.turn_onwards(view);
+    let plan = lecture.followed_plan(view);
     let is_title = plan.is_some_and(|shown| shown.place.part == 0);
     html! {
         <>

@@ -5,8 +5,11 @@ use glassraft_component::component;
 use icondata_lu::{LuPause, LuPlay, LuX};
 use yew::prelude::*;
 
+use crate::browser::use_root_attribute;
 use crate::model::PageView;
-use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
+use crate::session::{
+    LectureCommand, SessionCommand, View, use_class, use_lecture, use_store, use_view,
+};
 use crate::texts;
 use crate::ui::cluster::actions::OPEN_FORM;
 use crate::ui::cluster::futures::FuturesCount;
@@ -27,15 +30,17 @@ use crate::ui::teach::slide::Slide;
 
 #[component]
 pub(crate) fn Presenting() -> Html {
+    use_root_attribute("data-presenting", true);
     let store = use_store();
     let lesson = use_view(|view| view.throttled.lesson.clone());
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
-    let class = use_view(|view| view.class.opened().cloned());
-    let is_prompted = use_view(|view| view.lecture.prompt().is_some());
+    let class = use_class(|class, _| class.opened().cloned());
+    let is_prompted = use_view(|view| view.prompt.is_some());
     let (shows_slide, is_alone) =
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
-    let part = use_view(|view| {
-        view.followed_plan()
+    let part = use_lecture(|lecture, view| {
+        lecture
+            .followed_plan(view)
             .map(|plan| (plan.place.part + 1).to_string())
     });
     let waiting = lesson.as_ref().filter(|it| it.arrived && !it.left);
@@ -123,6 +128,6 @@ fn TimeState() -> Html {
 #[component]
 pub(crate) fn Blank() -> Html {
     let onclick = use_store().on_click(LectureCommand::ToggleBlank);
-    let is_blank = use_view(|view| view.lecture.is_blank());
+    let is_blank = use_lecture(|lecture, _| lecture.is_blank());
     html! { if is_blank { <div class="blank" data-testid="blank" {onclick} /> } }
 }

@@ -7,7 +7,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::model::Item;
-use crate::session::{View, use_store, use_view};
+use crate::session::{LectureState, View, use_lecture, use_store};
 use crate::texts::{self, Phrase};
 use crate::ui::learn::lessons::text_html;
 use crate::ui::shared::widgets::{fits_height, phrase_html, shrink_until, use_fit};
@@ -22,8 +22,8 @@ pub(crate) struct SlideTexts {
 
 impl SlideTexts {
     /// The texts of the slide that is shown, if there is one.
-    pub(crate) fn shown(view: &View) -> Option<Self> {
-        if view.lecture.talk().shows_takeaway {
+    pub(crate) fn shown(lecture: &LectureState, view: &View) -> Option<Self> {
+        if lecture.talk().shows_takeaway {
             let lesson = view.throttled.lesson.as_ref()?;
             let mut takeaway = lesson.played.remember.clone()?;
             // A phone may have another language than the projector.
@@ -33,7 +33,7 @@ impl SlideTexts {
                 lines: vec![(None, takeaway)],
             });
         }
-        let plan = view.followed_plan()?;
+        let plan = lecture.followed_plan(view)?;
         match words::lecture_parts::part(plan, plan.place.part).content {
             Content::Slide(slide) => Some(Self::of(&slide)),
             _ => None,
@@ -64,7 +64,7 @@ impl SlideTexts {
 
 #[component]
 pub(crate) fn Slide() -> Html {
-    let (talk, _) = use_view(|view| (view.lecture.talk().clone(), view.runs));
+    let (talk, _) = use_lecture(|lecture, view| (lecture.talk().clone(), view.runs));
     let store = use_store();
     let room = use_fit(fit);
     let kind = match talk.plan {
@@ -74,7 +74,7 @@ pub(crate) fn Slide() -> Html {
     };
     html! {
         <section ref={room} class="slide" data-testid="slide" data-kind={kind} aria-live="polite">
-            if let Some(slide) = SlideTexts::shown(&store.view()) {
+            if let Some(slide) = SlideTexts::shown(&store.lecture(), &store.view()) {
                 <div><h2>{ phrase_html(&slide.title) }</h2>{ slide.lines_html() }</div>
             }
         </section>

@@ -8,7 +8,7 @@ use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
 use crate::model::{Item, ManualPage};
-use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
+use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_class, use_store};
 use crate::texts::{self, lessons, teach};
 use crate::ui::shared::widgets::{Button, Select, Tile};
 use crate::words;
@@ -17,7 +17,7 @@ use crate::words;
 pub(super) fn Voting() -> Html {
     let store = use_store();
     let chosen = use_state_eq(|| 0);
-    let is_served = use_view(|view| view.class.report().is_some());
+    let is_served = use_class(|class, _| class.report().is_some());
     let lectures =
         built_in_lectures().map(|one| (one.name.to_owned(), lessons::lecture_title(one)));
     let on_path = Item::path().filter(|item| !item.is_task());

@@ -63,7 +63,7 @@ impl View {
             if !self.may_ask_why() || player.is_busy() {
                 return Ok(());
             }
-            self.lecture.close_prompt();
+            self.prompt = None;
         }
         let asked = AskedMoment {
             id: self.moment_id(player),

@@ -17,4 +17,4 @@ pub(crate) use command::ExamCommand;
 pub use command::{ChangeCommand, ExploreCommand, PracticeCommand, TableCommand};
 pub(super) use effect::{ExamContext, ExamEffect, screen_behind};
 pub(super) use log_table::{COVERED, timing_fragment};
-pub(crate) use state::ExamState;
+pub use state::ExamState;

@@ -11,7 +11,7 @@ use crate::storage::{Bookmark, Lifetime};
 
 use super::Store;
 use super::draft_note;
-use super::fragments::{RunLink, cover_fragment};
+use super::fragments::RunLink;
 use super::history_note::HistoryNote;
 
 impl Store {
@@ -19,11 +19,11 @@ impl Store {
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
         self.note_run_in_history(session, view);
-        if let Some(plan) = view.followed_plan() {
+        if let Some(plan) = self.lecture().followed_plan(view) {
             let place = plan.place.add_to(&plan.fragment);
             return self.0.address_bar.set(view.address_of(&place, view.page));
         }
-        if let Some(cover) = cover_fragment(view) {
+        if let Some(cover) = self.cover_fragment(view) {
             self.0.exceeds_link.set(false);
             return self.0.address_bar.set(view.page.add_to(&cover));
         }
@@ -56,7 +56,8 @@ impl Store {
     }
 
     pub(super) fn note_run_in_history(&self, session: &Session, view: &View) {
-        let note = HistoryNote::of(session, view, self.has_own_run());
+        let way_back = (!self.has_own_run()).then(|| self.way_back(view));
+        let note = HistoryNote::of(session, view, way_back);
         self.0
             .address_bar
             .set_state(serde_json::to_string(&note).expect("a note is plain data"));
@@ -69,7 +70,11 @@ impl Store {
                 draft_note::keep(view);
             }
             let bar = &self.0.address_bar;
-            Bookmark::leave(bar.fragment(), bar.state(), lifetime(session, view));
+            Bookmark::leave(
+                bar.fragment(),
+                bar.state(),
+                lifetime(session, view, self.lecture().plan().is_some()),
+            );
         }
     }
 
@@ -100,7 +105,7 @@ impl Store {
     /// The address that opens the shown moment in this `PageView`. If it is too long for a link,
     /// this is the last one that was not.
     pub fn address_of_moment(&self, page: PageView) -> String {
-        if let Some(cover) = cover_fragment(&self.view()) {
+        if let Some(cover) = self.cover_fragment(&self.view()) {
             return browser::address_with(&page.add_to(&cover));
         }
         let session = self.0.session.borrow();
@@ -155,11 +160,9 @@ impl Store {
 }
 
 /// For how long the screen comes back after its tab has been closed.
-fn lifetime(session: &Session, view: &View) -> Lifetime {
+fn lifetime(session: &Session, view: &View, has_lecture: bool) -> Lifetime {
     let comes_back = match &view.screen {
-        Screen::OwnRun => {
-            session.is_kept() && (!session.player.is_unchanged() || view.lecture.plan().is_some())
-        }
+        Screen::OwnRun => session.is_kept() && (!session.player.is_unchanged() || has_lecture),
         Screen::Example(back) => {
             let hand_in = back.fragment.as_deref().and_then(Work::from_fragment);
             session.is_kept() && hand_in.is_none()
@@ -187,7 +190,7 @@ fn lifetime(session: &Session, view: &View) -> Lifetime {
     };
     if !comes_back {
         Lifetime::Tab
-    } else if view.page == PageView::Presenting || view.lecture.plan().is_some() {
+    } else if view.page == PageView::Presenting || has_lecture {
         Lifetime::Presentation
     } else {
         Lifetime::UntilReplaced

@@ -7,11 +7,10 @@ use glassraft_share::{Position, link};
 use crate::browser;
 use crate::model::{ClassOrder, ClassReport, CommandError, Notice, PageView};
 use crate::session::command::SessionCommand;
-use crate::session::teach::class::{ClassCommand, ClassEffect};
+use crate::session::teach::class::{ClassCommand, ClassEffect, ClassState};
 use crate::session::view::View;
 
 use super::Store;
-use super::fragments::cover_fragment;
 
 impl Store {
     /// Connects to the process that serves the app, if it lets phones vote.
@@ -30,26 +29,25 @@ impl Store {
             }
         };
         let on_close = self.weakly(|store| {
-            let mut view = (*store.view()).clone();
-            let had_class = view.class.disconnect();
-            store.conclude(view, false);
+            let had_class = store.change_class(ClassState::disconnect);
+            store.conclude((*store.view()).clone(), false);
             if had_class {
                 store.send(SessionCommand::ShowNotice(Notice::ClassDisconnected));
             }
         });
-        *self.0.class.borrow_mut() = browser::connect("class", on_text, on_close);
+        *self.0.class_connection.borrow_mut() = browser::connect("class", on_text, on_close);
     }
 
     /// Tells the process something about the class.
     pub fn order(&self, order: &ClassOrder) {
-        if let Some(connection) = &*self.0.class.borrow() {
+        if let Some(connection) = &*self.0.class_connection.borrow() {
             connection.send(order);
         }
     }
 
     fn receive_report(&self, report: ClassReport) {
         let mut view = (*self.view()).clone();
-        let news = view.class.receive(report, view.throttled.lesson.as_ref());
+        let news = self.change_class(|class| class.receive(report, view.throttled.lesson.as_ref()));
         if news.is_waiting {
             // The lesson begins when the phones are there.
             view.page = PageView::Presenting;
@@ -65,8 +63,14 @@ impl Store {
         }
     }
 
-    pub(super) fn class(&self, command: ClassCommand, view: &mut View) -> Result<(), CommandError> {
-        for effect in view.class.execute(command, view.throttled.lesson.as_ref()) {
+    pub(super) fn execute_class(
+        &self,
+        command: ClassCommand,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let effects =
+            self.change_class(|class| class.execute(command, view.throttled.lesson.as_ref()));
+        for effect in effects {
             match effect {
                 ClassEffect::Order(order) => self.order(&order),
                 ClassEffect::ShowPage(page) => view.page = page,
@@ -85,7 +89,7 @@ impl Store {
 
     /// The fragment of an address with the run up to the present pause of the lesson, without the rest of it.
     pub fn run_so_far(&self) -> Option<String> {
-        if let Some(cover) = cover_fragment(&self.view()) {
+        if let Some(cover) = self.cover_fragment(&self.view()) {
             return Some(cover);
         }
         let session = self.0.session.borrow();

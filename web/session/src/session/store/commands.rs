@@ -23,7 +23,7 @@ use crate::session::learn::coursework::Coursework;
 use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::learn::lesson_view::LessonView;
 use crate::session::state::Session;
-use crate::session::teach::lecture::LectureCommand;
+use crate::session::teach::lecture::{LectureCommand, LectureState};
 use crate::session::view::{QuestionState, View};
 use crate::texts::Voice;
 
@@ -34,20 +34,21 @@ use super::{Store, update};
 impl Store {
     /// Executes a command. If it fails, a notice says why.
     pub fn send(&self, command: SessionCommand) {
+        let started_ms = browser::now_ms();
         let mut view = (*self.view()).clone();
         let command = as_invited(command, &view);
-        let before = (Visit::of(&view), view.page);
+        let before = (Visit::of(&view, &self.lecture()), view.page);
         let notice = view.notice.clone();
         let properties = Properties::of(&command);
         view.notice.take_if(|shown| properties.outdates(shown));
         let result = self
             .prepare(properties, &mut view)
             .and_then(|()| self.execute(command.clone(), &mut view));
-        let has_moved = (Visit::of(&view), view.page) != before;
+        let has_moved = (Visit::of(&view, &self.lecture()), view.page) != before;
         if has_moved {
             view.notice
                 .take_if(|shown| notice.is_some_and(|old| Rc::ptr_eq(shown, &old)));
-            view.lecture.end_blank();
+            self.change_lecture(LectureState::end_blank);
             browser::scroll_to_top();
         }
         // An iframe shares its browser history with the page around it, so an embedded app adds no entries.
@@ -64,8 +65,8 @@ impl Store {
             }
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
-        self.conclude(view, true);
-        self.schedule_frame();
+        self.conclude_silently(view, true);
+        self.notify_of_command(properties.acts, started_ms);
     }
 
     /// Deletes a branch, and repeats the command that has found no room for its own.
@@ -88,7 +89,7 @@ impl Store {
 
     /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
     fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
-        let is_voting = view.class.is_voting(view.throttled.lesson.as_ref());
+        let is_voting = self.class().is_voting(view.throttled.lesson.as_ref());
         if is_voting && view.page == PageView::Presenting {
             self.order(&ClassOrder::CloseVote);
         } else if is_voting {
@@ -96,8 +97,8 @@ impl Store {
             view.page = PageView::Presenting;
         } else if quiz_waits(view) {
             self.continue_quiz(view)?;
-        } else if let Some(turn) = view.turn_onwards() {
-            self.lecture(LectureCommand::TurnOnwards(turn), view)?;
+        } else if let Some(turn) = self.lecture().turn_onwards(view) {
+            self.execute_lecture(LectureCommand::TurnOnwards(turn), view)?;
         } else {
             return Ok(false);
         }
@@ -108,8 +109,8 @@ impl Store {
     fn lead_backwards(&self, view: &mut View) -> Result<bool, CommandError> {
         if view.question().is_some() {
             self.in_lesson(Coursework::return_to_question)?;
-        } else if let Some(turn) = view.turn_backwards() {
-            self.lecture(LectureCommand::TurnBackwards(turn), view)?;
+        } else if let Some(turn) = self.lecture().turn_backwards(view) {
+            self.execute_lecture(LectureCommand::TurnBackwards(turn), view)?;
         } else {
             return Ok(false);
         }
@@ -119,6 +120,7 @@ impl Store {
     /// Ends what is under way and would get in the way of a command with these properties.
     fn prepare(&self, properties: Properties, view: &mut View) -> Result<(), CommandError> {
         let mut session = self.0.session.borrow_mut();
+        session.show_replayed();
         if session.player.playback.is_gliding() {
             session.player.take_step(Playback::finish_glide)?;
             // The command may begin the next step, whose animation keeps the caption that it finds.
@@ -143,7 +145,7 @@ impl Store {
             view.playing |= view.is_held || is_tried_out;
             view.takes_single_steps = false;
             if view.lists_questions() {
-                view.lecture.close_prompt();
+                view.prompt = None;
             }
         }
         Ok(())
@@ -218,12 +220,12 @@ impl Store {
             SessionCommand::LeaveLesson => self.leave_lesson(view),
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
-            SessionCommand::Exam(exam) => self.exam(exam, view)?,
+            SessionCommand::Exam(exam) => self.execute_exam(exam, view)?,
             SessionCommand::Experiment(asked) => self.experiment(asked, view)?,
             SessionCommand::Trace(trace) => self.trace(trace, view),
             SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
-            SessionCommand::Lecture(lecture) => self.lecture(lecture, view)?,
-            SessionCommand::Class(class) => self.class(class, view)?,
+            SessionCommand::Lecture(lecture) => self.execute_lecture(lecture, view)?,
+            SessionCommand::Class(class) => self.execute_class(class, view)?,
 
             SessionCommand::SwitchBranch(branch) => {
                 view.notice = None;
@@ -245,9 +247,11 @@ impl Store {
             SessionCommand::Redo => self.with_undo(Undo::redo)?,
             SessionCommand::SwapEndings => self.with_undo(Undo::swap_endings)?,
 
+            SessionCommand::Ask(prompt) => view.prompt = prompt.map(Rc::new),
+            SessionCommand::Form(change) => view.form_mut().execute(change),
             SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
             SessionCommand::RunLine(node, line) => {
-                view.lecture.close_prompt();
+                view.prompt = None;
                 session().submit(node, line)?;
             }
             SessionCommand::Write(wanted) => write(&mut session(), &wanted, view)?,
@@ -354,8 +358,8 @@ fn skip(session: &mut Session, view: &mut View) {
 }
 
 fn write(session: &mut Session, wanted: &ClientWrite, view: &mut View) -> Result<(), CommandError> {
-    view.lecture.close_prompt();
-    view.lecture.form_mut().note_value(&wanted.value);
+    view.prompt = None;
+    view.form_mut().note_value(&wanted.value);
     session.write(wanted)
 }
 
@@ -364,8 +368,8 @@ fn write_in_steps(
     wanted: &ClientWrite,
     view: &mut View,
 ) -> Result<(), CommandError> {
-    view.lecture.close_prompt();
-    view.lecture.form_mut().note_value(&wanted.value);
+    view.prompt = None;
+    view.form_mut().note_value(&wanted.value);
     begin_stepping(view);
     view.takes_single_steps = true;
     // Otherwise the next Enter would press the same button, and start another write.
@@ -379,7 +383,7 @@ fn arrange(
     wanted: Arrangement,
     view: &mut View,
 ) -> Result<(), CommandError> {
-    view.lecture.close_prompt();
+    view.prompt = None;
     // A live cluster does not wait for the class.
     if matches!(wanted, Arrangement::Question(_)) && session.remote_to_act_on().is_none() {
         begin_stepping(view);
@@ -446,7 +450,7 @@ fn set_drawer(drawer: Option<Tab>, view: &mut View) {
 
 /// Puts away the form and the tool that would hide the explanation of a step.
 fn uncover_panel(view: &mut View) {
-    view.lecture.close_prompt();
+    view.prompt = None;
     view.drawer = view.drawer.and(Some(Tab::Console));
 }
 

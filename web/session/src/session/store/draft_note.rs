@@ -25,7 +25,7 @@ pub(super) fn console_line_for(run: RunKey) -> Option<String> {
 }
 
 pub(super) fn keep(view: &View) {
-    let draft = &view.lecture.form().draft;
+    let draft = &view.form.draft;
     let typed = (*draft != Draft::default()).then_some(draft);
     write(DRAFT_KEY, view.run_key, typed);
 }

@@ -13,26 +13,29 @@ use glassraft_world::orders::{Order, Setting};
 use crate::browser;
 use crate::model::{CommandError, Mistake, PageView, Tab};
 use crate::session::cluster::player::Player;
-use crate::session::exam::{ExamCommand, ExamContext, ExamEffect, ExamState};
+use crate::session::exam::{ExamCommand, ExamContext, ExamEffect};
 use crate::session::learn::coursework::Coursework;
 use crate::session::teach::class::ClassCommand;
-use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::View;
 
 use super::Store;
 use super::progress::record;
 
 impl Store {
-    pub(super) fn exam(&self, command: ExamCommand, view: &mut View) -> Result<(), CommandError> {
-        let (exam, context) = with_context(view);
-        let effects = exam.execute(command, &context)?;
+    pub(super) fn execute_exam(
+        &self,
+        command: ExamCommand,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        let effects = self.change_exam(|exam| exam.execute(command, &context(view)))?;
         self.carry_out(effects, view)
     }
 
     /// Opens the table or the practice that an address names, and returns whether it names one.
     pub(super) fn open_linked_exam(&self, address: &str, view: &mut View) -> bool {
-        let (exam, context) = with_context(view);
-        let opened = exam.open_address(address, &link::fragment_of(address), &context);
+        let opened = self.change_exam(|exam| {
+            exam.open_address(address, &link::fragment_of(address), &context(view))
+        });
         opened.is_some_and(|effects| self.carry_out(effects, view).is_ok())
     }
 
@@ -51,16 +54,16 @@ impl Store {
                 ExamEffect::OpenTask(task) => {
                     self.open_task(TaskSource::Text(task).into(), view)?;
                 }
-                ExamEffect::OpenClass if view.class.can_open() => {
-                    self.class(ClassCommand::Open, view)?;
+                ExamEffect::OpenClass if self.class().can_open() => {
+                    self.execute_class(ClassCommand::Open, view)?;
                 }
-                ExamEffect::OpenClass if view.class.opened().is_some() => {
+                ExamEffect::OpenClass if self.class().opened().is_some() => {
                     view.page = PageView::Presenting;
                 }
                 ExamEffect::OpenClass => {}
                 ExamEffect::StartPaused(run, picture) => self.start_paused(&run, picture, view)?,
                 ExamEffect::Switch(mistake, is_on) => self.switch(mistake, is_on, view)?,
-                ExamEffect::Ask(prompt) => self.lecture(LectureCommand::Ask(Some(prompt)), view)?,
+                ExamEffect::Ask(prompt) => view.prompt = Some(Rc::new(prompt)),
                 ExamEffect::SetNotice(notice) => view.notice = notice.map(Rc::new),
                 ExamEffect::Record(advance) => record(&advance, view),
             }
@@ -120,14 +123,13 @@ impl Store {
     }
 }
 
-fn with_context(view: &mut View) -> (&mut ExamState, ExamContext<'_>) {
-    let context = ExamContext {
+fn context(view: &View) -> ExamContext<'_> {
+    ExamContext {
         screen: &view.screen,
         page: view.page,
         progress: &view.progress,
         system: view.setup.system,
         frame: &view.frame,
         random: browser::random(),
-    };
-    (&mut view.exam, context)
+    }
 }

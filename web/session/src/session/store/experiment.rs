@@ -96,10 +96,10 @@ impl Store {
             return Ok(());
         };
         if trial.lesson.is_some()
-            && view.lecture.plan().is_some()
+            && self.lecture().plan().is_some()
             && view.page == PageView::Presenting
         {
-            return self.lecture(LectureCommand::Plan(PlanCommand::Return), view);
+            return self.execute_lecture(LectureCommand::Plan(PlanCommand::Return), view);
         }
         if !self.return_to(trial.lesson, view) {
             self.show_screen(Screen::Experiment(Rc::clone(&trial.experiment)), view);

@@ -84,7 +84,7 @@ impl Store {
         if is_lecture(text) {
             let source = LectureSource::Text(text.to_owned());
             let open = PlanCommand::Open(Rc::new(source));
-            return self.lecture(LectureCommand::Plan(open), view);
+            return self.execute_lecture(LectureCommand::Plan(open), view);
         }
         if is_task(text) {
             return self.open_task(TaskSource::Text(text.to_owned()).into(), view);

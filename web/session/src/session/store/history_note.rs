@@ -16,7 +16,6 @@ use crate::session::learn::lesson_progress::Answers;
 use crate::session::state::Session;
 use crate::session::view::View;
 
-use super::fragments::way_back;
 use super::shelf::{KeptRun, RunKey};
 
 /// The key under which a tab with an earlier release has noted the answers in its lesson, together with the key of the run.
@@ -47,14 +46,14 @@ struct ExerciseNote {
 }
 
 impl HistoryNote {
-    pub(super) fn of(session: &Session, view: &View, is_own_run: bool) -> Self {
+    pub(super) fn of(session: &Session, view: &View, way_back: Option<WayBack>) -> Self {
         let coursework = &session.coursework;
         Self {
             run: view.run_key,
             is_own_attempt: coursework
                 .task()
                 .is_some_and(|task| task.owner == TaskOwner::User),
-            way_back: (!is_own_run).then(|| way_back(view)),
+            way_back,
             answers: Some(coursework.answers()),
             looked_up: coursework.looked_up(),
             quiz: view.quiz.as_deref().cloned(),

@@ -5,9 +5,14 @@ use std::rc::{Rc, Weak};
 use glassraft_run::{Branch, BranchId};
 use yew::prelude::*;
 
+use crate::session::clock::Clock;
 use crate::session::cluster::time::branch_comparison::BranchFindings;
+use crate::session::exam::ExamState;
+use crate::session::teach::class::ClassState;
+use crate::session::teach::lecture::LectureState;
 use crate::session::view::View;
 
+use super::changes::Change;
 use super::{Inner, Listener, Store};
 
 /// The store of the app.
@@ -23,30 +28,103 @@ where
     T: Clone + PartialEq + 'static,
     F: Fn(&View) -> T + 'static,
 {
-    let selected = select(&use_store().view());
+    use_selected(Change::State, move |store| select(&store.view()))
+}
+
+/// A part of the lecture.
+#[hook]
+pub fn use_lecture<T, F>(select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&LectureState, &View) -> T + 'static,
+{
+    use_selected(Change::State, move |store| {
+        select(&store.lecture(), &store.view())
+    })
+}
+
+/// A part of the class that votes.
+#[hook]
+pub fn use_class<T, F>(select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&ClassState, &View) -> T + 'static,
+{
+    use_selected(Change::State, move |store| {
+        select(&store.class(), &store.view())
+    })
+}
+
+/// A part of what the exam tools remember.
+#[hook]
+pub fn use_exam<T, F>(select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&ExamState) -> T + 'static,
+{
+    use_selected(Change::State, move |store| select(&store.exam()))
+}
+
+/// Something that depends on the messages or the timers. It is selected again after each event, even a routine one.
+#[hook]
+pub fn use_traffic<T, F>(select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&View, &Clock) -> T + 'static,
+{
+    use_selected(Change::Traffic, move |store| {
+        select(&store.view(), &store.clock())
+    })
+}
+
+/// Something that depends on the time. It is selected again in every frame, which must therefore be cheap.
+#[hook]
+pub fn use_clock<T, F>(select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&View, &Clock) -> T + 'static,
+{
+    use_selected(Change::Time, move |store| {
+        select(&store.view(), &store.clock())
+    })
+}
+
+/// Selects something after each change that is at least of the kind `interest`, and renders the component again if it differs.
+#[hook]
+fn use_selected<T, F>(interest: Change, select: F) -> T
+where
+    T: Clone + PartialEq + 'static,
+    F: Fn(&Store) -> T + 'static,
+{
+    let selected = select(&use_store());
     let rendered = selected.clone();
-    use_update_when(Box::new(move |view| select(view) != rendered));
+    use_update_when(interest, Box::new(move |store| select(store) != rendered));
     selected
 }
 
+type Condition = Box<dyn Fn(&Store) -> bool>;
+
 /// Renders the component again when the condition holds.
 #[hook]
-fn use_update_when(is_outdated: Box<dyn Fn(&View) -> bool>) {
+fn use_update_when(interest: Change, is_outdated: Condition) {
     let store = use_store();
     let update = use_force_update();
-    // The listener compares the view with the selection of the last rendering.
-    let condition = use_mut_ref(|| None::<Box<dyn Fn(&View) -> bool>>);
+    // The listener compares the store with the selection of the last rendering.
+    let condition = use_mut_ref(|| None::<Condition>);
     *condition.borrow_mut() = Some(is_outdated);
     use_effect_with((), move |()| {
-        let listener = move |view: &View| {
+        let hear = move |changed: &Store| {
             let condition = condition.borrow();
-            if condition.as_ref().is_some_and(|condition| condition(view)) {
+            if condition
+                .as_ref()
+                .is_some_and(|condition| condition(changed))
+            {
                 update.force_update();
             }
         };
-        // The view may have changed since the first rendering.
-        listener(&store.view());
-        let subscription = store.subscribe(Rc::new(listener));
+        // The store may have changed since the first rendering.
+        hear(&store);
+        let subscription = store.subscribe(interest, Rc::new(hear));
         move || drop(subscription)
     });
 }
@@ -65,10 +143,13 @@ pub fn use_branches() -> (Rc<Vec<Branch>>, BranchId, Rc<BranchFindings>) {
 }
 
 impl Store {
-    fn subscribe(&self, listener: Listener) -> Subscription {
+    fn subscribe(&self, interest: Change, hear: Rc<dyn Fn(&Self)>) -> Subscription {
         let id = self.0.next_listener.get();
         self.0.next_listener.set(id + 1);
-        self.0.listeners.borrow_mut().push((id, listener));
+        self.0
+            .listeners
+            .borrow_mut()
+            .push(Listener { id, interest, hear });
         Subscription {
             store: Rc::downgrade(&self.0),
             id,
@@ -88,7 +169,7 @@ impl Drop for Subscription {
             store
                 .listeners
                 .borrow_mut()
-                .retain(|(id, _)| *id != self.id);
+                .retain(|listener| listener.id != self.id);
         }
     }
 }

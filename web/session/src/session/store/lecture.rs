@@ -17,19 +17,20 @@ use super::initial_state::fresh_player;
 use super::shelf::KeptRun;
 
 impl Store {
-    pub(super) fn lecture(
+    pub(super) fn execute_lecture(
         &self,
         command: LectureCommand,
         view: &mut View,
     ) -> Result<(), CommandError> {
         let lesson = view.throttled.lesson.as_ref();
-        let effect = view.lecture.execute(command, lesson, browser::epoch_ms());
+        let effect =
+            self.change_lecture(|lecture| lecture.execute(command, lesson, browser::epoch_ms()));
         match effect.map_err(CommandError::Lecture)? {
             Some(LectureEffect::Show(stop)) => self.show_stop(*stop, view)?,
 
             Some(LectureEffect::End) => {
                 self.go(Destination::Teach, view);
-                view.lecture.set_plan(None);
+                self.change_lecture(|lecture| lecture.set_plan(None));
             }
             None => {}
         }
@@ -45,7 +46,7 @@ impl Store {
                 session.finish_opening()?;
                 self.show_opened_run(KeptRun::new(session, staging.screen.clone()), view);
                 view.playing = matches!(opening, LessonOpening::Start);
-                view.exam.adopt_table(staging.table.clone());
+                self.change_exam(|exam| exam.adopt_table(staging.table.clone()));
             }
             Stage::Cover(screen) => {
                 // A new cluster waits behind a slide or a table of systems, ready for improvising.
@@ -54,8 +55,9 @@ impl Store {
             }
         }
         let lesson = self.query(Session::lesson_view);
-        view.lecture
-            .arrive(stop, lesson.as_ref(), view.runs, browser::epoch_ms());
+        self.change_lecture(|lecture| {
+            lecture.arrive(stop, lesson.as_ref(), view.runs, browser::epoch_ms())
+        });
         view.page = PageView::Presenting;
         Ok(())
     }
@@ -71,7 +73,7 @@ impl Store {
     }
 
     pub(super) fn start_fresh_with(&self, nodes: u8, view: &mut View) -> Result<(), CommandError> {
-        view.lecture.close_prompt();
+        view.prompt = None;
         let start = Start {
             seed: browser::random_seed(),
             nodes,

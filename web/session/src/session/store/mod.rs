@@ -3,6 +3,7 @@
 mod address_bar;
 mod addresses;
 mod assignment;
+mod changes;
 mod class;
 mod commands;
 mod draft_note;
@@ -22,6 +23,7 @@ mod lecture;
 mod live;
 mod navigation;
 mod opening;
+mod owners;
 mod plan;
 mod progress;
 mod run_copies;
@@ -32,7 +34,9 @@ mod switching_runs;
 #[cfg(not(target_family = "wasm"))]
 mod without_browser;
 
-pub use hooks::{use_branches, use_store, use_view};
+pub use hooks::{
+    use_branches, use_class, use_clock, use_exam, use_lecture, use_store, use_traffic, use_view,
+};
 pub use language::{load_language, take_wanted_language};
 pub use run_copies::RunCopies;
 
@@ -44,8 +48,6 @@ use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::StepKind;
 use glassraft_share::link;
 use gloo::events::EventListener;
-use gloo::render::AnimationFrame;
-use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
@@ -53,24 +55,29 @@ use crate::model::{Day, PageView, Screen, Speed, Theme, ViewChoice};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
+use super::clock::{Clock, SteadyPace};
 use super::cluster::why_state::WhyState;
 use super::command::SessionCommand;
-use super::exam::ExamState;
 use super::state::Session;
-use super::teach::class::ClassState;
-use super::teach::lecture::LectureState;
 use super::throttled_view::{throttled_view, window_start};
-use super::view::{ThrottledView, View};
+use super::view::{Projection, ThrottledView, View};
 use address_bar::AddressBar;
+use changes::Change;
 use fragments::RunLink;
+use frames::Frames;
 use history_note::HistoryNote;
 use initial_state::{Opened, initial_session, is_covered, recovered_own_run};
+use owners::Owners;
 use shelf::{KeptRun, Shelf};
 
-/// How often the [`ThrottledView`] is renewed at most, in ms.
-const THROTTLE_MS: f64 = 100.0;
-
-type Listener = Rc<dyn Fn(&View)>;
+/// A component's wish to hear of changes.
+#[derive(Clone)]
+struct Listener {
+    id: u64,
+    /// The least change that matters to the component.
+    interest: Change,
+    hear: Rc<dyn Fn(&Store)>,
+}
 
 /// The store of the app. A clone is the same store.
 #[derive(Clone)]
@@ -85,14 +92,10 @@ impl PartialEq for Store {
 struct Inner {
     session: RefCell<Session>,
     view: RefCell<Rc<View>>,
-    listeners: RefCell<Vec<(u64, Listener)>>,
+    clock: RefCell<Rc<Clock>>,
+    listeners: RefCell<Vec<Listener>>,
     next_listener: Cell<u64>,
-    /// The requested animation frame. Dropping it cancels the request.
-    next_frame: RefCell<Option<AnimationFrame>>,
-    /// The wait before the next animation frame is requested, while the cluster is idle.
-    rest: RefCell<Option<Timeout>>,
-    /// The time of the last frame; `None` after a pause.
-    last_frame_ms: Cell<Option<f64>>,
+    frames: RefCell<Frames>,
     /// When the throttled view was renewed.
     throttled_at_ms: Cell<f64>,
     address_bar: AddressBar,
@@ -105,8 +108,8 @@ struct Inner {
     autosave: Autosave,
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
-    class: RefCell<Option<Connection>>,
-
+    class_connection: RefCell<Option<Connection>>,
+    owners: Owners,
     shelf: RefCell<Shelf>,
     /// The name under which `glassraft open` serves the backup that was opened last.
     served_file: RefCell<Option<String>>,
@@ -170,7 +173,7 @@ impl Store {
             ..first_view(&session)
         };
         if let Some(draft) = draft_note::kept_for(key) {
-            view.lecture.form_mut().draft = draft;
+            view.form_mut().draft = draft;
         }
         view.view_choice.choose_from(&browser::whole_fragment());
         view.view_choice = view_choice.unwrap_or(view.view_choice);
@@ -196,6 +199,7 @@ impl Store {
         }
         let mut opened = (*store.view()).clone();
         store.open_cover_of_address(note.as_ref(), &mut opened);
+        store.project(&mut opened);
         opened.has_former = store.shelf().previous().is_some();
         store.note_run_in_history(&store.0.session.borrow(), &opened);
         store.0.view.replace(Rc::new(opened));
@@ -208,13 +212,12 @@ impl Store {
     fn new(session: Session, view: View, address_bar: AddressBar, autosave: Autosave) -> Self {
         let shelf = RefCell::new(Shelf::new(view.run_key, view.screen.clone()));
         Self(Rc::new(Inner {
+            clock: RefCell::new(Rc::new(clock_of(&session))),
             session: RefCell::new(session),
             view: RefCell::new(Rc::new(view)),
             listeners: RefCell::default(),
             next_listener: Cell::default(),
-            next_frame: RefCell::default(),
-            rest: RefCell::default(),
-            last_frame_ms: Cell::default(),
+            frames: RefCell::default(),
             throttled_at_ms: Cell::default(),
             address_bar,
             linked: RefCell::default(),
@@ -222,7 +225,8 @@ impl Store {
             awaiting_room: RefCell::default(),
             autosave,
             page_listeners: RefCell::default(),
-            class: RefCell::default(),
+            class_connection: RefCell::default(),
+            owners: Owners::default(),
             shelf,
             served_file: RefCell::default(),
         }))
@@ -238,6 +242,11 @@ impl Store {
     /// The current view.
     pub fn view(&self) -> Rc<View> {
         Rc::clone(&self.0.view.borrow())
+    }
+
+    /// The shown time, with the messages and timers at that time.
+    pub fn clock(&self) -> Rc<Clock> {
+        Rc::clone(&self.0.clock.borrow())
     }
 
     /// Reads what the view does not contain. The session is borrowed meanwhile, so `query` must not send a command.
@@ -256,14 +265,43 @@ impl Store {
     }
 
     /// Updates everything that depends on a change to the session or the view, and publishes the result.
-    fn conclude(&self, mut view: View, renews_throttled: bool) {
+    fn conclude(&self, view: View, renews_throttled: bool) {
+        self.conclude_silently(view, renews_throttled);
+        self.notify(Change::State);
+    }
+
+    /// Updates everything that depends on a change to the session or the view, without telling the components.
+    fn conclude_silently(&self, mut view: View, renews_throttled: bool) {
         let is_urgent = self.settle(&mut view);
-        self.refresh(&mut view, renews_throttled || is_urgent);
+        self.set_clock(None, true);
+        self.renew(view, renews_throttled || is_urgent);
+    }
+
+    /// Brings a view up to date with the session, and makes it the current one.
+    fn renew(&self, mut view: View, renews_throttled: bool) {
+        self.refresh(&mut view, renews_throttled);
         self.send_remote_requests();
-        self.publish(view);
-        if renews_throttled || is_urgent {
+        self.0.view.replace(Rc::new(view));
+        if renews_throttled {
             self.save_soon();
         }
+    }
+
+    /// Sets the clock to the shown moment.
+    fn set_clock(&self, steady: Option<SteadyPace>, renews_coarse: bool) {
+        let mut clock = clock_of(&self.0.session.borrow());
+        clock.steady = steady;
+        if !renews_coarse {
+            clock.coarse_now = self.clock().coarse_now;
+        }
+        self.0.clock.replace(Rc::new(clock));
+    }
+
+    /// Shows the session's moment in a store that no component listens to.
+    fn show_detached(&self, mut view: View) {
+        update(&mut view, &mut self.0.session.borrow_mut(), true);
+        self.set_clock(None, true);
+        self.0.view.replace(Rc::new(view));
     }
 
     /// Judges the task, records the student's progress, and pauses the run if it has arrived. Returns whether the throttled
@@ -280,7 +318,7 @@ impl Store {
             && !session.coursework.has_lesson()
             && session.coursework.task().is_none()
         {
-            view.screen = Screen::Example(Rc::new(fragments::way_back(view)));
+            view.screen = Screen::Example(Rc::new(self.way_back(view)));
             self.shelf().owner = view.screen.clone();
         }
         let is_held = session.player.playback.take_hold();
@@ -293,11 +331,14 @@ impl Store {
     /// Updates the view and the address from the session.
     fn refresh(&self, view: &mut View, renews_throttled: bool) {
         let mut session = self.0.session.borrow_mut();
+        self.project(view);
         update(view, &mut session, renews_throttled);
         view.has_former = self.shelf().previous().is_some();
         if renews_throttled {
-            view.follow_talk();
-            self.remember_plan(view);
+            self.change_lecture(|lecture| lecture.follow_view(view));
+            self.project(view);
+            // The run waits behind a slide.
+            view.playing &= !view.shows_slide();
             self.update_address(&session, view);
             self.leave_bookmark(&session, view);
             view.reduced_motion = browser::prefers_reduced_motion();
@@ -305,14 +346,15 @@ impl Store {
         }
     }
 
-    /// Passes the view to all components.
-    fn publish(&self, view: View) {
-        let view = Rc::new(view);
-        *self.0.view.borrow_mut() = Rc::clone(&view);
+    /// Tells the components that are interested in a change.
+    fn notify(&self, change: Change) {
         // A listener may add or remove others.
-        let listeners = self.0.listeners.borrow().clone();
-        for (_, listener) in listeners {
-            listener(&view);
+        let listeners = self.0.listeners.borrow();
+        let interested = listeners.iter().filter(|it| it.interest <= change);
+        let interested = Vec::from_iter(interested.cloned());
+        drop(listeners);
+        for listener in interested {
+            (listener.hear)(self);
         }
     }
 
@@ -386,6 +428,18 @@ impl Store {
     }
 }
 
+fn clock_of(session: &Session) -> Clock {
+    let player = &session.player;
+    Clock {
+        now: player.playback.now(),
+        coarse_now: player.playback.now(),
+        end: player.visible_end(),
+        window_start: window_start(player),
+        frame: player.playback.frame().clone(),
+        steady: None,
+    }
+}
+
 /// The view of a session that is not played.
 fn first_view(session: &Session) -> View {
     let throttled = Rc::new(throttled_view(session));
@@ -401,9 +455,10 @@ fn first_view(session: &Session) -> View {
             Screen::OwnRun
         },
         came_from: Screen::OwnRun,
-        lecture: LectureState::default(),
-        class: ClassState::default(),
-        exam: ExamState::default(),
+        prompt: None,
+        form: Rc::default(),
+        projection: Projection::default(),
+        table: None,
         why: WhyState::default(),
         trace: None,
         search: None,
@@ -425,8 +480,7 @@ fn first_view(session: &Session) -> View {
         live: session.player.playback.is_live(),
         busy: session.is_busy(),
         now: throttled.now,
-        end: session.player.visible_end(),
-        window_start: window_start(&session.player),
+        replay: session.replay_status(),
         frame: throttled.frame.clone(),
         replies: Rc::clone(&session.player.playback.picture().replies),
         entries: Rc::default(),
@@ -460,8 +514,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     view.live = session.player.playback.is_live();
     view.busy = session.is_busy();
     view.now = session.player.playback.now();
-    view.end = session.player.visible_end();
-    view.window_start = window_start(&session.player);
+    view.replay = session.replay_status();
     view.frame = session.player.playback.frame().clone();
     view.replies = Rc::clone(&session.player.playback.picture().replies);
     if !is_same(session.entries(), &view.entries) {

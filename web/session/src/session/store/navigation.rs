@@ -4,6 +4,7 @@ use std::mem::{Discriminant, discriminant};
 
 use crate::browser;
 use crate::model::{Destination, Mistake, PageView, Screen};
+use crate::session::teach::lecture::LectureState;
 use crate::session::view::View;
 
 use super::Store;
@@ -19,12 +20,10 @@ pub(super) enum Visit {
 }
 
 impl Visit {
-    pub(super) fn of(view: &View) -> Self {
+    pub(super) fn of(view: &View, lecture: &LectureState) -> Self {
         match view.screen {
             Screen::Trial(_) => Self::Screen(discriminant(&view.screen), None),
-            _ if view.lecture.plan().is_some() && view.page == PageView::Presenting => {
-                Self::Lecture
-            }
+            _ if lecture.plan().is_some() && view.page == PageView::Presenting => Self::Lecture,
             Screen::Lesson if view.question().is_some() => Self::Quiz,
             Screen::Lesson | Screen::Task => Self::Lesson(view.run_key),
             _ if view.screen.is_generated() => Self::Lesson(view.run_key),
@@ -42,7 +41,7 @@ impl Store {
                 if !self.has_own_run() {
                     reconnect();
                 }
-                view.lecture.close_prompt();
+                view.prompt = None;
                 return self.uncover_run(view);
             }
             Destination::Learn => Screen::Learn,
@@ -61,8 +60,8 @@ impl Store {
         {
             self.return_to_own_run(view);
         }
-        view.exam.prepare_for(&screen);
-        view.lecture.close_prompt();
+        self.change_exam(|exam| exam.prepare_for(&screen));
+        view.prompt = None;
         self.set_screen(screen, view);
         if let Some(earlier) = came_from {
             view.came_from = earlier;
@@ -75,8 +74,8 @@ impl Store {
             self.return_to_own_run(view);
         }
         // A class that has seen the verdict can no longer be asked for it.
-        view.exam.cover_verdict(page == PageView::Presenting);
-        view.lecture.close_prompt();
+        self.change_exam(|exam| exam.cover_verdict(page == PageView::Presenting));
+        view.prompt = None;
         view.playing |= view.is_held;
         view.page = page;
     }

@@ -181,8 +181,9 @@ impl Store {
                 || self.open_linked_experiment(fragment, view)
                 || self.open_linked_exam(address, view);
         };
-        view.exam
-            .cover_verdict(fragment.contains(COVERED) || view.page == PageView::Presenting);
+        self.change_exam(|exam| {
+            exam.cover_verdict(fragment.contains(COVERED) || view.page == PageView::Presenting)
+        });
         self.show_screen(screen, view);
         true
     }

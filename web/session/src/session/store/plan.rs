@@ -26,21 +26,11 @@ impl Store {
             })
         };
         if self.view().page != PageView::Embedded {
-            self.adjust(|view| view.lecture.set_plan(stored()));
+            self.change_lecture(|lecture| lecture.set_plan(stored()));
+            self.adjust(|view| self.project(view));
         }
         if LectureSource::from_fragment(&browser::fragment()).is_some() {
             self.send(SessionCommand::OpenAddress);
-        }
-    }
-
-    /// Stores the lecture of the view that is about to be published.
-    pub(super) fn remember_plan(&self, view: &View) {
-        let plan = view.lecture.plan();
-        if plan != self.view().lecture.plan() {
-            let place = plan.map(|it| it.place.add_to(&it.fragment));
-            let clock = plan.and_then(|it| Some(it.started_ms?.to_string()));
-            browser::store_in_tab(LECTURE_KEY, &place.unwrap_or_default());
-            browser::store_in_tab(LECTURE_CLOCK_KEY, &clock.unwrap_or_default());
         }
     }
 
@@ -53,7 +43,15 @@ impl Store {
         let linked = LectureSource::from_fragment(fragment)?.map_err(CommandError::Line);
         Some(linked.and_then(|(source, place)| {
             let open = PlanCommand::OpenAt(Rc::new(source), place);
-            self.lecture(LectureCommand::Plan(open), view)
+            self.execute_lecture(LectureCommand::Plan(open), view)
         }))
     }
+}
+
+/// Keeps the lecture, or that there is none, for the next page of this tab.
+pub(super) fn remember_plan(plan: Option<&Plan>) {
+    let place = plan.map(|it| it.place.add_to(&it.fragment));
+    let clock = plan.and_then(|it| Some(it.started_ms?.to_string()));
+    browser::store_in_tab(LECTURE_KEY, &place.unwrap_or_default());
+    browser::store_in_tab(LECTURE_CLOCK_KEY, &clock.unwrap_or_default());
 }

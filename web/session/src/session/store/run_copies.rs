@@ -17,7 +17,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 use crate::words::lecture_parts::Staging;
 
-use super::{Store, update};
+use super::Store;
 
 /// How long a copy is computed at a time, in ms.
 const BUDGET_MS: f64 = 20.0;
@@ -64,7 +64,7 @@ impl RunCopies {
             let store = projected(played, page, original.view_choice.chosen());
             // While the lesson asks about a table or a generated question, that is drawn in place of the run.
             store.adjust(|view| {
-                view.exam.adopt_table(original.exam.table().cloned());
+                view.table.clone_from(&original.table);
                 view.screen = original.screen.clone();
             });
             lesson = Some(store);
@@ -88,7 +88,7 @@ impl RunCopies {
         let videos = Vec::from_iter(video::of_lesson(&mut played).map(Rc::new));
         let store = projected(played, page, None);
         store.adjust(|view| {
-            view.exam.adopt_table(staging.table);
+            view.table = staging.table;
             view.screen = staging.screen;
         });
         Ok(Self {
@@ -108,7 +108,8 @@ impl RunCopies {
     pub fn show(&self, shot: &Shot, is_film: bool) -> Result<Store, CommandError> {
         let store = self.store(shot);
         let mut view = (*store.view()).clone();
-        let session = &mut *store.0.session.borrow_mut();
+        let mut borrowed = store.0.session.borrow_mut();
+        let session = &mut *borrowed;
         if let Some(pause) = shot.pause {
             session
                 .coursework
@@ -130,8 +131,8 @@ impl RunCopies {
                 .look_ahead(&session.player.branches, &directions, || false);
             session.player.tell(Speed::default(), true);
         }
-        update(&mut view, session, true);
-        *store.0.view.borrow_mut() = Rc::new(view);
+        drop(borrowed);
+        store.show_detached(view);
         Ok(store.clone())
     }
 

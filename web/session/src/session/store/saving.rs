@@ -9,14 +9,13 @@ use crate::session::view::View;
 use crate::storage::{Fingerprint, to_text};
 
 use super::Store;
-use super::fragments::screen_fragment;
 
 impl Store {
     /// What is shown, under a name: its summary for the list of sessions, and the text of the file that opens it again. That text is
     /// the link to the screen, unless the screen has a run.
     pub fn to_saved(&self, name: &str) -> Result<(SessionSummary, String), StorageError> {
         let view = self.view();
-        let Some(fragment) = screen_fragment(&view) else {
+        let Some(fragment) = self.screen_fragment(&view) else {
             let (summary, session) = self.saved_run(name, &view);
             return Ok((summary, self.to_text(&session)?));
         };
@@ -45,7 +44,9 @@ impl Store {
         let session = self.0.session.borrow();
         let saved = session.to_saved(name.to_owned());
         // Other screens and a lecture have an address of their own.
-        let run = screen_fragment(view).and_then(|_| self.moment_fragment(&session));
+        let run = self
+            .screen_fragment(view)
+            .and_then(|_| self.moment_fragment(&session));
         let summary = SessionSummary {
             fragment: run.unwrap_or_else(|| self.last_fragment()),
             task_owner: session
@@ -113,6 +114,7 @@ impl Store {
             return None;
         }
         drop(session);
+        let clock = self.clock();
         let branches = view.throttled.branches.iter();
         Some(Fingerprint {
             run: view.runs,
@@ -122,9 +124,9 @@ impl Store {
                 .map(|branch| (branch.id, branch.name.clone()))
                 .collect(),
             actions: view.throttled.actions,
-            events: view.frame.events,
-            now: view.now,
-            end: view.end,
+            events: clock.frame.events,
+            now: clock.now,
+            end: clock.end,
             playing: view.playing,
             speed: view.speed,
         })

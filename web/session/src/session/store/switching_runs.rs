@@ -9,13 +9,14 @@ use std::rc::Rc;
 
 use crate::browser;
 use crate::model::{Notice, PageView, Screen};
+use crate::session::cluster::client_form::FormCommand;
 use crate::session::cluster::player::Player;
 use crate::session::learn::coursework::Coursework;
+use crate::session::teach::lecture::LectureState;
 use crate::session::view::View;
 use crate::storage::OwnRunNote;
 
 use super::Store;
-use super::fragments::way_back;
 use super::initial_state::{first_drawer, fresh_player, stored_voice};
 use super::progress::record_advances;
 use super::shelf::{KeptRun, RunKey, Shelf};
@@ -120,7 +121,9 @@ impl Store {
         view.quiz = next.quiz.or(view.quiz.take());
         view.runs += 1;
         view.run_key = next.key;
-        view.lecture.change_run(next.draft);
+        view.form_mut().execute(FormCommand::Edit(next.draft));
+        view.prompt = None;
+        self.change_lecture(LectureState::change_run);
         view.playing = next.playing;
         view.is_held = false;
         view.steps_through = false;
@@ -162,7 +165,7 @@ impl Store {
     /// Shows a run as an example that leads back to the present screen.
     pub(super) fn show_example(&self, player: Player, view: &mut View) {
         self.show_opened_run(
-            KeptRun::new(player, Screen::Example(Rc::new(way_back(view)))),
+            KeptRun::new(player, Screen::Example(Rc::new(self.way_back(view)))),
             view,
         );
     }
@@ -179,7 +182,7 @@ impl Store {
             };
             self.shelf().former = former;
             self.show_run(
-                KeptRun::new(player, Screen::Example(Rc::new(way_back(view)))),
+                KeptRun::new(player, Screen::Example(Rc::new(self.way_back(view)))),
                 view,
             );
         }

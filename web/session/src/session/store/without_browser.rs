@@ -24,7 +24,7 @@ use crate::session::state::Session;
 use crate::texts::Voice;
 use crate::words::systems::first_key;
 
-use super::{Store, update};
+use super::Store;
 
 impl Store {
     /// A store of a finished run.
@@ -217,12 +217,8 @@ impl Store {
     }
 
     fn show(&self, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {
-        let mut view = (*self.view()).clone();
-        let mut session = self.0.session.borrow_mut();
-        go(&mut session).expect("the moment is still recorded");
-
-        update(&mut view, &mut session, true);
-        *self.0.view.borrow_mut() = Rc::new(view);
+        go(&mut self.0.session.borrow_mut()).expect("the moment is still recorded");
+        self.show_detached((*self.view()).clone());
     }
 }
 

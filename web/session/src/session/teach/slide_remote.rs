@@ -2,65 +2,56 @@
 
 use std::rc::Rc;
 
-use glassraft_experiments::Experiment;
 use glassraft_lessons::lecture::Content;
 use glassraft_lessons::lesson::{BuiltInLesson, LessonSource};
 
 use crate::model::{Item, PageView, Plan};
-use crate::session::view::View;
+use crate::session::view::{Projection, View};
 
-use super::lecture::{Projected, Turn};
+use super::lecture::{LectureState, Projected, Turn};
 
-impl View {
+impl LectureState {
     /// The lecture, while the projector shows one of its parts.
-    pub fn followed_plan(&self) -> Option<&Plan> {
-        let plan = self.lecture.plan();
-        plan.filter(|it| it.run.is_some() && self.page == PageView::Presenting)
+    pub fn followed_plan(&self, view: &View) -> Option<&Plan> {
+        let plan = self.plan()?;
+        (plan.run.is_some() && view.page == PageView::Presenting).then_some(plan)
     }
 
-    /// Whether a lecture is open, but something else is shown.
-    pub fn is_improvising(&self) -> bool {
-        let has_left = self.throttled.lesson.as_ref().is_some_and(|it| it.left);
-        let shows_run = !self.shows_slide() && self.side_by_side().is_none();
-        self.lecture.plan().is_some() && (self.followed_plan().is_none() || shows_run && has_left)
+    fn shows_slide(&self, view: &View) -> bool {
+        self.talk().shows_takeaway || self.followed_plan(view).is_some_and(Plan::is_at_slide)
     }
 
-    /// Whether a slide of a lecture or the takeaway of a lesson covers the run.
-    pub fn shows_slide(&self) -> bool {
-        self.lecture.talk().shows_takeaway || self.followed_plan().is_some_and(Plan::is_at_slide)
-    }
-
-    /// Whether the lecturer asks a question that has nothing to do with the run.
-    pub fn asks_without_picture(&self) -> bool {
-        let content = self.followed_plan().map(|plan| &plan.part().content);
-        matches!(content, Some(Content::Vote(vote)) if vote.table.is_none())
-    }
-
-    /// The experiment whose chart the lesson shows in place of its run. Until playback reaches the chart's pause, the run is shown.
-    pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
-        let lesson = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
-        let is_there = self.throttled.frame.events == lesson.pauses[lesson.current].position.events;
-        if !is_there {
-            return None;
+    /// What the lecture means for the run that a view shows.
+    pub(crate) fn projection(&self, view: &View) -> Projection {
+        let followed = self.followed_plan(view);
+        let shows_slide = self.shows_slide(view);
+        let shows_run = !shows_slide && view.side_by_side().is_none();
+        let has_left = view.throttled.lesson.as_ref().is_some_and(|it| it.left);
+        let is_at_vote =
+            |plan: &Plan| plan.run.is_some() && matches!(plan.part().content, Content::Vote(_));
+        Projection {
+            shows_slide,
+            asks_without_picture: matches!(followed.map(|plan| &plan.part().content), Some(Content::Vote(vote)) if vote.table.is_none()),
+            is_improvising: self.plan().is_some() && (followed.is_none() || shows_run && has_left),
+            is_own_vote: self.plan().is_some_and(is_at_vote),
         }
-        lesson.charts[lesson.current].clone()
     }
 
     /// Where *Next* leads.
-    pub fn turn_onwards(&self) -> Option<Turn> {
-        if !self.can_turn() {
+    pub fn turn_onwards(&self, view: &View) -> Option<Turn> {
+        if !self.can_turn(view) {
             return None;
         }
-        let lesson = self.throttled.lesson.as_ref();
-        if !self.shows_slide() && self.side_by_side().is_none() {
+        let lesson = view.throttled.lesson.as_ref();
+        if !self.shows_slide(view) && view.side_by_side().is_none() {
             let ended = lesson.filter(|it| it.has_ended())?;
             if ended.played.remember.is_some() {
                 return Some(Turn::Takeaway);
             }
         }
-        let onwards = match self.followed_plan() {
+        let onwards = match self.followed_plan(view) {
             Some(plan) => plan.next_part().map(Turn::Part),
-            None if self.lecture.plan().is_some() => Some(Turn::Plan),
+            None if self.plan().is_some() => Some(Turn::Plan),
             None => lesson
                 .and_then(|it| next_lesson(it.lesson?))
                 .map(Turn::Lesson),
@@ -69,50 +60,42 @@ impl View {
     }
 
     /// Where *Back* leads.
-    pub(crate) fn turn_backwards(&self) -> Option<Turn> {
-        if self.lecture.talk().shows_takeaway {
+    pub(crate) fn turn_backwards(&self, view: &View) -> Option<Turn> {
+        if self.talk().shows_takeaway {
             return Some(Turn::Takeaway);
         }
-        let lesson = self.throttled.lesson.as_ref();
+        let lesson = view.throttled.lesson.as_ref();
         let is_at_start = lesson.is_some_and(|it| it.current == 0 && !it.left);
-        if !self.can_turn() || !(is_at_start || self.shows_slide() || self.side_by_side().is_some())
+        if !self.can_turn(view)
+            || !(is_at_start || self.shows_slide(view) || view.side_by_side().is_some())
         {
             return None;
         }
-        match self.followed_plan() {
+        match self.followed_plan(view) {
             Some(plan) => Some(
                 plan.place
                     .part
                     .checked_sub(1)
                     .map_or(Turn::Nowhere, Turn::Part),
             ),
-            None => self
-                .lecture
-                .talk()
-                .earlier
-                .last()
-                .copied()
-                .map(Turn::Lesson),
+            None => self.talk().earlier.last().copied().map(Turn::Lesson),
         }
     }
 
-    fn can_turn(&self) -> bool {
-        let is_in_course = self.question().is_none() && self.side_by_side().is_none();
-        self.followed_plan().is_some() || self.page == PageView::Presenting && is_in_course
+    fn can_turn(&self, view: &View) -> bool {
+        let is_in_course = view.question().is_none() && view.side_by_side().is_none();
+        self.followed_plan(view).is_some() || view.page == PageView::Presenting && is_in_course
     }
 
-    /// Tells the lecture what is shown, and pauses the run while a slide covers it.
-    pub(crate) fn follow_talk(&mut self) {
-        let systems = self.side_by_side().cloned();
-        let projected = Projected {
-            run: self.runs,
-            lesson: self.throttled.lesson.as_ref(),
-            systems: systems.as_deref(),
-            is_presented: self.page == PageView::Presenting,
-            is_covered: self.is_covered(),
-        };
-        self.lecture.follow(&projected);
-        self.playing &= !self.shows_slide();
+    /// Notes what a view shows.
+    pub(crate) fn follow_view(&mut self, view: &View) {
+        self.follow(&Projected {
+            run: view.runs,
+            lesson: view.throttled.lesson.as_ref(),
+            systems: view.side_by_side().map(Rc::as_ref),
+            is_presented: view.page == PageView::Presenting,
+            is_covered: view.is_covered(),
+        });
     }
 }
 

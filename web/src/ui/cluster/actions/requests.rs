@@ -8,12 +8,11 @@ use glassraft_lessons::fresh_values::fresh_values;
 use glassraft_world::SystemKind;
 
 use crate::model::{ClientWrite, Draft, Prompt};
-use crate::session::{FormCommand, LectureCommand, SessionCommand, Store, View};
+use crate::session::{FormCommand, SessionCommand, Store, View};
 use crate::words::ask::{Asked, line_for};
 use crate::words::systems::first_key;
 
-pub(crate) const OPEN_FORM: SessionCommand =
-    SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::Request)));
+pub(crate) const OPEN_FORM: SessionCommand = SessionCommand::Ask(Some(Prompt::Request));
 
 /// Opens the client's form for a node.
 pub(crate) fn open_form(store: &Store, node: NodeId) {
@@ -78,8 +77,7 @@ fn proposed_key(store: &Store) -> String {
     let view = store.view();
     let system = view.setup.system;
     let is_typed = |key: &str| {
-        view.lecture
-            .form()
+        view.form
             .written()
             .iter()
             .any(|draft| draft.key.as_deref() == Some(key))
@@ -114,7 +112,7 @@ fn fresh_value(store: &Store) -> String {
     let view = store.view();
     // A write to the cluster of a process enters the run only when that process has answered.
     let is_followed = view.throttled.cluster.is_some();
-    let is_under_way = |value: &str| is_followed && view.lecture.form().has_sent(value);
+    let is_under_way = |value: &str| is_followed && view.form.has_sent(value);
     store.query(|session| {
         fresh_values(session.run())
             .find(|value| !is_under_way(value))

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Draft, DraftError};
-use crate::session::{LectureCommand, View, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, ask};
 use crate::ui::cluster::actions::{Proposal, asked, recipient};
 use crate::ui::shared::widgets::{Button, Dropdown, phrase_html};
@@ -145,7 +145,7 @@ fn use_proposal() -> Rc<Proposal> {
             view.runs,
             run.branch,
             own,
-            view.lecture.form().written().len(),
+            view.form.written().len(),
             is_alone.then(|| (run.actions, logs.max())),
         )
     });
@@ -240,7 +240,7 @@ pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Ht
                 },
             );
             if !is_prompt {
-                store.send(LectureCommand::Ask(None).into());
+                store.send(SessionCommand::Ask(None));
             }
         }
     });

@@ -110,7 +110,7 @@ fn press(store: &Store, event: &Event, target: &Element) {
     let is_prompt = view.asks_for_request();
     let is_field = as_field(target).is_some();
     let is_presented = view.page == PageView::Presenting;
-    let written = view.lecture.form().written();
+    let written = view.form.written();
     let place = written.iter().position(|earlier| earlier == view.draft());
     let recall = |index: Option<usize>| {
         if let Some(earlier) = index.and_then(|at| written.get(at)) {

@@ -2,7 +2,7 @@
 
 use crate::browser;
 use crate::model::{CommandError, Draft, Notice};
-use crate::session::{FormCommand, LectureCommand, SentWrite, SessionCommand, Store, View};
+use crate::session::{FormCommand, SentWrite, SessionCommand, Store, View};
 use crate::ui::cluster::actions::{OPEN_FORM, Proposal, asked, recipient};
 use crate::words::ask::{Asked, KeyRequest};
 
@@ -60,7 +60,7 @@ pub(crate) fn close_form(store: &Store) {
         })
         .into(),
     );
-    store.send(LectureCommand::Ask(None).into());
+    store.send(SessionCommand::Ask(None));
 }
 
 /// Sends what the form holds, if that is possible.
@@ -74,6 +74,7 @@ pub(crate) fn send(store: &Store, request: Request) {
     else {
         return;
     };
+    let events = store.clock().frame.events;
     store.send(match request {
         Request::Write => SessionCommand::Write(filled.write(&view, recipient(&view))),
         Request::WriteInSteps => SessionCommand::StepThrough(filled.write(&view, recipient(&view))),
@@ -85,7 +86,7 @@ pub(crate) fn send(store: &Store, request: Request) {
     {
         return;
     }
-    if let Some(error) = refusal_by_console(&view, &after) {
+    if let Some(error) = refusal_by_console(&view, events, &after) {
         store.send(SessionCommand::ShowNotice(Notice::CommandFailed(error)));
         return;
     }
@@ -106,7 +107,7 @@ pub(crate) fn send(store: &Store, request: Request) {
                 value: Some(filled.value),
                 node: draft.node,
             },
-            after_events: view.frame.events,
+            after_events: events,
             after_line: view.entries.last().map(|entry| entry.id),
         };
         store.send(FormCommand::Written(sent).into());
@@ -116,14 +117,15 @@ pub(crate) fn send(store: &Store, request: Request) {
     }
 }
 
-/// Why the console has refused the line between two views, so that the run has no request that could carry the error.
-fn refusal_by_console(before: &View, after: &View) -> Option<CommandError> {
+/// Why the console has refused the line between two views, so that the run has no request that could carry the error. `events` is
+/// the number of shown events before the line.
+fn refusal_by_console(before: &View, events: u64, after: &View) -> Option<CommandError> {
     let line = after.entries.last()?;
     let is_new = before
         .entries
         .last()
         .is_none_or(|earlier| earlier.id < line.id);
-    if !is_new || line.exit? == 0 || after.frame.events != before.frame.events {
+    if !is_new || line.exit? == 0 || after.frame.events != events {
         return None;
     }
     Some(CommandError::Line(line.output.last()?.text.clone()))

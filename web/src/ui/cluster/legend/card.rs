@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::{self, Size, set_style};
-use crate::session::use_view;
+use crate::session::{use_clock, use_view};
 use crate::texts::{self, help, phrase};
 use crate::ui::cluster::views::Area;
 use crate::ui::shared::widgets::Button;
@@ -154,7 +154,7 @@ struct RingProps {
 /// The ring follows a mark that moves, and passes to another example when its element has gone or changed.
 #[component]
 fn Ring(props: &RingProps) -> Html {
-    let (_now, system) = use_view(|view| (view.now, view.setup.system));
+    let (_now, system) = use_clock(|view, clock| (clock.now, view.setup.system));
     let ring = use_node_ref();
     let Explained { mark, element, .. } = props.explained.clone();
     let moved = ring.clone();

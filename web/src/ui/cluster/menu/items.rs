@@ -10,7 +10,7 @@ use glassraft_world::{
 };
 
 use crate::model::{FormSubject, MenuAction, MenuTarget, MessageFlag, Prompt};
-use crate::session::View;
+use crate::session::{Clock, View};
 
 /// The most messages that the menu of a merged arrow lists.
 const MAX_LISTED_MESSAGES: usize = 12;
@@ -58,9 +58,9 @@ impl Rows {
 }
 
 /// The items that are possible now.
-pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
+pub(super) fn items(target: MenuTarget, view: &View, clock: &Clock) -> Vec<MenuItem> {
     let mut rows = Rows::default();
-    let frame = &view.frame;
+    let frame = &clock.frame;
     match target {
         MenuTarget::Node(node) => {
             if let Some(of) = frame.node(node) {

@@ -43,7 +43,8 @@ pub(crate) fn message_card(
 /// The contents of the message that was sent in an event, and what is happening to it. They remain after it has arrived.
 pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
     let view = store.view();
-    let flight = view.frame.in_flight.get(sent);
+    let clock = store.clock();
+    let flight = clock.frame.in_flight.get(sent);
     let recorded = || store.query(|session| session.run().trace().get(sent)?.message());
     let whole = flight.map(InFlightMessage::message).or_else(recorded)?;
     let is_program = view.setup.system == SystemKind::Maelstrom;
@@ -57,7 +58,7 @@ pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
             session.programs().message_line(sent),
         )
     });
-    let loss = view
+    let loss = clock
         .frame
         .lost_messages
         .iter()
@@ -66,7 +67,7 @@ pub(crate) fn sent_message(store: &Store, sent: EventId) -> Option<Html> {
         <div class="sent-message">
             { message_card(&view, &whole.packet, Some(whole), own_type.as_deref()) }
             if let Some(line) = line { <code class="line" data-testid="message-line">{ line }</code> }
-            <p class="flag-why">{ flight.and_then(|flight| MessageFlag::of(&view.frame, flight)).map(words::views::flag) }</p>
+            <p class="flag-why">{ flight.and_then(|flight| MessageFlag::of(&clock.frame, flight)).map(words::views::flag) }</p>
             <p class="lost-why">{ loss.map(|lost| words::views::lost(lost.reason)) }</p>
         </div>
     })

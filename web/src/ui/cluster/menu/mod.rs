@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, release_focus};
 use crate::model::MenuTarget;
-use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{SessionCommand, Store, use_store, use_traffic, use_view};
 use crate::ui::cluster::actions::open_form;
 use crate::ui::shared::form::Form;
 use crate::ui::shared::widgets::{Button, Weight, icon, use_escape};
@@ -69,7 +69,7 @@ fn Contents(props: &MenuProps) -> Html {
     let store = use_store();
     let menu = use_node_ref();
     let target = props.selection.menu;
-    let possible = use_view(move |view| items(target, view));
+    let possible = use_traffic(move |view, clock| items(target, view, clock));
     // While the run plays, the items stay where they are, and those that are no longer possible are disabled. They are renewed when the
     // user acts or moves through time.
     let moment = use_view(|view| {
@@ -80,7 +80,9 @@ fn Contents(props: &MenuProps) -> Html {
             (!view.playing).then_some(run.frame.events),
         )
     });
-    let shown = use_memo((target, moment), |_| items(target, &store.view()));
+    let shown = use_memo((target, moment), |_| {
+        items(target, &store.view(), &store.clock())
+    });
     let is_form = matches!(target, MenuTarget::Form(_));
     use_effect_with((menu.clone(), target), |(element, _)| {
         focus::focus_first(element);
@@ -176,7 +178,7 @@ fn on_choice(
             MenuChoice::SeeAs(node) => act(SessionCommand::SeeAs(Some(node))),
             MenuChoice::Ask(prompt) => {
                 on_change.emit(None);
-                store.send(LectureCommand::Ask(Some(prompt)).into());
+                store.send(SessionCommand::Ask(Some(prompt)));
             }
             MenuChoice::Request(node) => {
                 on_change.emit(None);

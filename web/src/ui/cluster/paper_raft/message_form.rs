@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
-use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
 use crate::ui::shared::widgets::{Button, Select, Weight, callback, use_escape};
 
@@ -23,7 +23,7 @@ pub(crate) fn ask_for_message(view: &View) -> Option<SessionCommand> {
         _ => 2,
     })?;
     let prompt = Prompt::Hand(receiver.node);
-    Some(SessionCommand::Lecture(LectureCommand::Ask(Some(prompt))))
+    Some(SessionCommand::Ask(Some(prompt)))
 }
 
 /// Why the form was not accepted, and the field that is to blame, if there is one.
@@ -44,7 +44,7 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
     let frame = use_view(|view| view.throttled.frame.nodes.clone());
     use_effect_with((), |()| browser::focus_named("hand-call"));
     let cancel = callback(&store, |store, ()| {
-        close(store, SessionCommand::Lecture(LectureCommand::Ask(None)));
+        close(store, SessionCommand::Ask(None));
     });
     let form = use_node_ref();
     use_escape(&form, true, cancel.clone());

@@ -79,12 +79,12 @@ fn ask_on_click(store: Store, bar: NodeRef) -> Callback<MouseEvent> {
         else {
             return;
         };
-        let view = store.view();
+        let clock = store.clock();
         let share = (f64::from(click.client_x()) - area.left()) / area.width();
-        let at = view.window_start + (share * window(view.end, false) as f64) as Micros;
-        if at < view.end {
+        let at = clock.window_start + (share * window(clock.end, false) as f64) as Micros;
+        if at < clock.end {
             store.send(SessionCommand::Seek(at));
-        } else if !view.live {
+        } else if !store.view().live {
             store.send(SessionCommand::ToLive);
         }
         store.send(WhyCommand::Ask(Question::Leader).into());

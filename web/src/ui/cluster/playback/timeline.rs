@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::use_size;
-use crate::session::{SessionCommand, TimelineWindow, WhyCommand, use_store, use_view};
+use crate::session::{SessionCommand, TimelineWindow, WhyCommand, use_clock, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
@@ -71,18 +71,17 @@ pub(super) fn window(end: Micros, has_lesson: bool) -> Micros {
     }
 }
 
-/// The shown moment, and the start and the end of the timeline. While the run plays, they change only with the throttled view,
-/// because each change makes the browser paint everything between the timeline and the messages.
+/// The shown moment, and the start and the end of the timeline. They move slowly, so the timeline is drawn again only with the coarse time.
 #[hook]
 pub(super) fn use_times() -> (Micros, Micros, Micros) {
-    let view = use_store().view();
-    let _inputs = use_view(|later| {
+    let clock = use_store().clock();
+    let _inputs = use_clock(|view, later| {
         (
-            later.throttled.now,
-            (!later.playing).then_some((later.now, later.window_start, later.end)),
+            later.coarse_now,
+            (!view.playing).then_some((later.window_start, later.end)),
         )
     });
-    (view.now, view.window_start, view.end)
+    (clock.now, clock.window_start, clock.end)
 }
 
 #[derive(PartialEq, Properties)]
@@ -247,7 +246,7 @@ fn use_scrubbing(place: &NodeRef, scale: Scale, on_scrub: &Callback<bool>) -> Sc
         move |event: &PointerEvent| {
             let left = place.cast::<Element>()?.get_bounding_client_rect().left();
             let from_start = scale.time(f64::from(event.client_x()) - left - SIDE_PX);
-            let start = store.view().window_start;
+            let start = store.clock().window_start;
             Some(start.saturating_add_signed(from_start))
         }
     };
@@ -318,12 +317,12 @@ fn use_scrubbing(place: &NodeRef, scale: Scale, on_scrub: &Callback<bool>) -> Sc
     };
     let cancel = Callback::from(move |_: PointerEvent| *press.borrow_mut() = None);
     let key = Callback::from(move |event: KeyboardEvent| {
-        let view = store.view();
+        let now = store.clock().now;
         let command = match event.key().as_str() {
-            "ArrowLeft" => SessionCommand::Seek(view.now.saturating_sub(KEY_US)),
-            "ArrowRight" => SessionCommand::Seek(view.now + KEY_US),
-            "PageDown" => SessionCommand::Seek(view.now.saturating_sub(PAGE_US)),
-            "PageUp" => SessionCommand::Seek(view.now + PAGE_US),
+            "ArrowLeft" => SessionCommand::Seek(now.saturating_sub(KEY_US)),
+            "ArrowRight" => SessionCommand::Seek(now + KEY_US),
+            "PageDown" => SessionCommand::Seek(now.saturating_sub(PAGE_US)),
+            "PageUp" => SessionCommand::Seek(now + PAGE_US),
             "Home" => SessionCommand::Seek(0),
             "End" => SessionCommand::ToLive,
             _ => return,

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::lecture::Content;
 use glassraft_practice::Question;
 use yew::prelude::*;
 
@@ -22,8 +21,7 @@ pub(super) enum Voted {
 
 impl Voted {
     pub(super) fn of(view: &View) -> Option<Self> {
-        let plan = view.lecture.plan().filter(|plan| plan.run.is_some());
-        let is_own_vote = plan.is_some_and(|plan| matches!(plan.part().content, Content::Vote(_)));
+        let is_own_vote = view.projection.is_own_vote;
         match view.voted_table() {
             // A lecturer's own question may rest on terms and votes, which only the run shows.
             Some((_, revealed)) if is_own_vote && (revealed.is_none() || view.is_improvising()) => {

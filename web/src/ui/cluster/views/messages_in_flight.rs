@@ -1,4 +1,4 @@
-//! Which messages are drawn, and how far each has come.
+//! Which messages are drawn.
 //!
 //! A leader says most things several times, so a message is drawn only if it has news. Heartbeats are drawn while no other
 //! message is under way.
@@ -12,25 +12,23 @@ use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 
 use crate::model::MessageFlag;
-use crate::session::View;
+use crate::session::{Clock, View};
 
+use super::movement::Passage;
 use super::undelivered::{current_losses, waits};
 
 /// The maximum number of drawn messages.
 const MAX_DRAWN: usize = 150;
 
-/// The number of steps of a message if the user prefers less motion.
-const FEW_STEPS: f64 = 4.0;
-
 /// A message that is lost at its receiver disappears at this part of its way.
 const LOST_AT: f64 = 0.93;
 
-/// A message with its position: the part of its way in 1/4096.
+/// A message that is drawn. Nothing in it changes as time passes.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct MovingMessage {
     pub(super) sent: EventId,
     pub(super) packet: Packet,
-    part: u16,
+    pub(super) passage: Passage,
     pub(super) news: Option<News>,
     pub(super) flag: Option<MessageFlag>,
     pub(super) lost: Option<LossReason>,
@@ -46,7 +44,7 @@ impl MovingMessage {
         Self {
             sent,
             packet,
-            part: steps(1.0),
+            passage: Passage::Still(1.0),
             news: Some(News::Other),
             flag: None,
             lost: None,
@@ -64,17 +62,12 @@ impl MovingMessage {
     pub(super) fn is_tampered_with(&self) -> bool {
         self.flag.is_some_and(|flag| flag != MessageFlag::Doomed)
     }
-
-    /// How far the message has come, from 0 to 1.
-    pub(super) fn fraction(&self) -> f64 {
-        f64::from(self.part) / 4_096.0
-    }
 }
 
 /// Whether a message is one of the hundreds that TCP keeps back at a cut link, and delivers once that has healed. Only those with
 /// new entries are worth drawing.
-fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
-    let frame = &view.frame;
+fn is_backlog(view: &View, clock: &Clock, flight: &InFlightMessage) -> bool {
+    let frame = &clock.frame;
     let packet = &flight.packet;
     view.setup.system.is_alternative()
         && (flight.arrives_at.is_none() || flight.is_delayed)
@@ -84,33 +77,39 @@ fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
 }
 
 /// Whether no message with news is under way.
-pub(super) fn is_quiet(view: &View) -> bool {
-    let mut flights = view.frame.in_flight.iter();
-    flights.all(|flight| is_backlog(view, flight) || view.frame.news(&flight.packet).is_none())
+pub(super) fn is_quiet(view: &View, clock: &Clock) -> bool {
+    let mut flights = clock.frame.in_flight.iter();
+    flights
+        .all(|flight| is_backlog(view, clock, flight) || clock.frame.news(&flight.packet).is_none())
 }
 
 /// The messages to draw. `is_obvious` tells the losses that need no mark.
 pub(super) fn moving(
     view: &View,
+    clock: &Clock,
     shows_all: bool,
     is_obvious: impl Fn(&LostMessage) -> bool,
 ) -> Vec<MovingMessage> {
-    let heartbeats = shows_all || is_quiet(view);
+    let heartbeats = shows_all || is_quiet(view, clock);
     let flights = view
         .frame
         .in_flight
         .by_age()
         .into_iter()
-        .filter(|flight| shows_all || !is_backlog(view, flight))
+        .filter(|flight| shows_all || !is_backlog(view, clock, flight))
         .map(|flight| MovingMessage {
             sent: flight.sent,
             packet: flight.packet,
-            part: steps(part(flight, view)),
-            news: news(view, flight),
-            flag: MessageFlag::of(&view.frame, flight),
+            passage: if view.reduced_motion {
+                Passage::InSteps(*flight)
+            } else {
+                Passage::Even(*flight)
+            },
+            news: news(view, clock, flight),
+            flag: MessageFlag::of(&clock.frame, flight),
             lost: None,
-            is_waiting: waits(view, flight),
-            is_aside: is_moot(view, flight) || is_early_commit(view, &flight.packet),
+            is_waiting: waits(clock, flight),
+            is_aside: is_moot(view, clock, flight) || is_early_commit(view, clock, &flight.packet),
         })
         .filter(|message| {
             if message.is_waiting {
@@ -119,7 +118,7 @@ pub(super) fn moving(
             let is_heartbeat = view.setup.system.is_heartbeat(&message.packet);
             shows_all || message.is_notable() || heartbeats && is_heartbeat
         });
-    let shown = current_losses(view).filter(|loss| {
+    let shown = current_losses(view, clock).filter(|loss| {
         let is_routine = loss.reason == LossReason::ReceiverDown && !loss.packet.kind.is_vote()
             || view.setup.system.is_heartbeat(&loss.packet)
             || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
@@ -133,7 +132,7 @@ pub(super) fn moving(
     let lost = newest.map(|loss| MovingMessage {
         sent: loss.sent,
         packet: loss.packet,
-        part: steps(match loss.reason {
+        passage: Passage::Still(match loss.reason {
             // A cut loses a message as soon as it is sent, but the class expects it at the cut.
             LossReason::Cut => 1.0,
             _ => loss.progress.min(LOST_AT),
@@ -148,8 +147,8 @@ pub(super) fn moving(
 }
 
 /// What a message tells its receiver that is worth seeing.
-fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
-    let frame = &view.frame;
+fn news(view: &View, clock: &Clock, flight: &InFlightMessage) -> Option<News> {
+    let frame = &clock.frame;
     let packet = &flight.packet;
     let system = view.setup.system;
     // A member that has restarted reads for itself, which is no news to a class.
@@ -161,43 +160,44 @@ fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
         return None;
     }
     // An acknowledgement fills a box of the meter even after the commit.
-    if is_acknowledgement(view, packet) {
-        let known = view.acknowledged(packet.to, packet.index.into());
-        let is_first = !known.contains(&packet.from) && !is_repeated(view, flight);
+    if is_acknowledgement(view, clock, packet) {
+        let known = view.acknowledged_in(frame, packet.to, packet.index.into());
+        let is_first = !known.contains(&packet.from) && !is_repeated(&clock.frame, flight);
         return (is_first || flight.is_copy).then_some(News::Other);
     }
     match frame.news(packet) {
         // A follower that rejects an AppendEntries does not take the commit index from it.
         Some(News::Commit) | None if will_be_rejected(frame, flight) => Some(News::Other),
-        Some(News::Commit) if is_repeated(view, flight) => None,
-        None if is_in_vain(view, packet) => Some(News::Other),
+        Some(News::Commit) if is_repeated(&clock.frame, flight) => None,
+        None if is_in_vain(view, clock, packet) => Some(News::Other),
         news => news,
     }
 }
 
 /// Whether a message changes nothing only because it comes too late: it belongs to an election that is over, or its receiver has
 /// crashed. It travels on, because a class would otherwise think that it had been taken back.
-fn is_in_vain(view: &View, packet: &Packet) -> bool {
-    is_of_election(packet) || is_down(view, packet.to) && !view.setup.system.is_heartbeat(packet)
+fn is_in_vain(view: &View, clock: &Clock, packet: &Packet) -> bool {
+    is_of_election(packet)
+        || is_down(&clock.frame, packet.to) && !view.setup.system.is_heartbeat(packet)
 }
 
 fn is_of_election(packet: &Packet) -> bool {
     packet.kind.is_vote() || packet.kind == MessageKind::VoteRequest
 }
 
-fn is_down(view: &View, node: NodeId) -> bool {
-    view.frame.node(node).is_none_or(|own| own.role().is_none())
+fn is_down(frame: &Frame, node: NodeId) -> bool {
+    frame.node(node).is_none_or(|own| own.role().is_none())
 }
 
 /// Whether a message's receiver has crashed, its election is over or the vote that it asks for is taken, unless the caption is about
 /// sending it.
-fn is_moot(view: &View, flight: &InFlightMessage) -> bool {
+fn is_moot(view: &View, clock: &Clock, flight: &InFlightMessage) -> bool {
     let packet = &flight.packet;
-    let is_too_late = is_of_election(packet) && view.frame.news(packet).is_none();
+    let is_too_late = is_of_election(packet) && clock.frame.news(packet).is_none();
     // A node with a changed rule may vote twice.
     let is_taken = (packet.kind, packet.label) == (MessageKind::VoteRequest, 0)
-        && view.frame.changed_rules().is_empty()
-        && view.frame.node(packet.to).is_some_and(|voter| {
+        && clock.frame.changed_rules().is_empty()
+        && clock.frame.node(packet.to).is_some_and(|voter| {
             voter.term == u64::from(packet.term)
                 && voter.vote.is_some_and(|vote| vote != packet.from)
         });
@@ -205,11 +205,11 @@ fn is_moot(view: &View, flight: &InFlightMessage) -> bool {
         view.stop()
             .is_some_and(|stop| stop.events.contains(&flight.sent.0))
     };
-    (is_too_late || is_taken || is_down(view, packet.to)) && !is_just_sent()
+    (is_too_late || is_taken || is_down(&clock.frame, packet.to)) && !is_just_sent()
 }
 
 /// Whether a message only tells a follower of a commit, while the caption is still about the leader's count of acknowledgements.
-fn is_early_commit(view: &View, packet: &Packet) -> bool {
+fn is_early_commit(view: &View, clock: &Clock, packet: &Packet) -> bool {
     let is_counting = match view.stop() {
         Some(stop) => {
             stop.node() == packet.from && matches!(stop.highlights[0], Highlight::Counted(_))
@@ -218,7 +218,7 @@ fn is_early_commit(view: &View, packet: &Packet) -> bool {
             .phase()
             .is_some_and(|phase| phase.stage == Stage::Majority),
     };
-    is_counting && view.frame.news(packet) == Some(News::Commit)
+    is_counting && clock.frame.news(packet) == Some(News::Commit)
 }
 
 /// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.
@@ -244,8 +244,8 @@ pub(super) fn lacks_previous_entry(frame: &Frame, packet: &Packet) -> bool {
 }
 
 /// Whether a message acknowledges entries to a leader that counts such replies.
-pub(super) fn is_acknowledgement(view: &View, packet: &Packet) -> bool {
-    let is_counted = view.frame.node(packet.to).is_some_and(|receiver| {
+pub(super) fn is_acknowledgement(view: &View, clock: &Clock, packet: &Packet) -> bool {
+    let is_counted = clock.frame.node(packet.to).is_some_and(|receiver| {
         receiver.role() == Some(Role::Leader) && receiver.term <= packet.term.into()
     });
     let is_success = packet.kind == MessageKind::AppendResponse && !packet.reject;
@@ -253,32 +253,14 @@ pub(super) fn is_acknowledgement(view: &View, packet: &Packet) -> bool {
 }
 
 /// Whether another message on the same link says the same, and arrives earlier.
-fn is_repeated(view: &View, flight: &InFlightMessage) -> bool {
+fn is_repeated(frame: &Frame, flight: &InFlightMessage) -> bool {
     let arrival = |of: &InFlightMessage| (of.arrives_at.unwrap_or(u64::MAX), of.sent);
     let says = |of: &Packet| match of.kind {
         MessageKind::AppendResponse => (of.from, of.to, Some(of.reject), of.index),
         _ => (of.from, of.to, None, of.commit),
     };
-    let mut others = view.frame.in_flight.iter();
+    let mut others = frame.in_flight.iter();
     others.any(|other| {
         says(&other.packet) == says(&flight.packet) && arrival(other) < arrival(flight)
     })
-}
-
-fn part(flight: &InFlightMessage, view: &View) -> f64 {
-    let part = flight.progress(view.now);
-    if view.reduced_motion {
-        (part * FEW_STEPS).floor() / FEW_STEPS
-    } else {
-        part
-    }
-}
-
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "a part of 1 becomes at most 4096"
-)]
-fn steps(part: f64) -> u16 {
-    (part.clamp(0.0, 1.0) * 4_096.0) as u16
 }

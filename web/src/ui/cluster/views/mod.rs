@@ -12,17 +12,20 @@ mod data;
 mod display;
 mod geometry;
 mod lab_trace;
+mod layer;
 mod legend_samples;
 mod lesson_focus;
 mod log_table;
 mod logs;
 mod message_button;
 mod messages_in_flight;
+mod movement;
 mod node_and_message_shapes;
 mod node_controls;
 mod practice_question;
 mod roles;
 mod sequence;
+mod slots;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod static_html;
 mod switch;
@@ -153,9 +156,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         Some(MenuTarget::Node(node)) => Some(node),
         _ => None,
     };
+    let has_mesh = is_network && shown == ViewKind::Cluster && seen_by.is_none();
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
-        <section class={classes!("card", "views", may_ask.then_some("may-ask"), has_answer.then_some("answers"))}
+        <section class={classes!("card", "views", may_ask.then_some("may-ask"), has_answer.then_some("answers"),
+            has_mesh.then_some("with-mesh"), voted.is_some().then_some("with-figure"))}
             aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <ViewSwitch place={switch} is_offered={has_switch} />

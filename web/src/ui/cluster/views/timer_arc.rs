@@ -3,10 +3,11 @@
 use std::f64::consts::TAU;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_run::{ElectionTimer, NodeFrame};
+use glassraft_run::{ElectionTimer, Frame, NodeFrame};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::View;
+use crate::session::{Clock, View};
 use crate::ui::shared::widgets::px;
 
 /// The number of steps in which the arc fills.
@@ -22,10 +23,14 @@ const SHORT: f64 = 0.12;
 const SILENCE_US: Micros = 1_500_000;
 
 /// A node's timer. Those of Redis, ZooKeeper and Consul appear only once the leader is missed.
-pub(super) fn shown(view: &View, node: &NodeFrame) -> Option<ElectionTimer> {
-    view.frame.timer(node).filter(|timer| {
-        !view.setup.system.is_alternative() || view.now > timer.reset_at + SILENCE_US
-    })
+pub(super) fn shown(
+    system: SystemKind,
+    frame: &Frame,
+    now: Micros,
+    node: &NodeFrame,
+) -> Option<ElectionTimer> {
+    let timer = frame.timer(node)?;
+    (!system.is_alternative() || now > timer.reset_at + SILENCE_US).then_some(timer)
 }
 
 /// A circle around the origin, of which this part is filled.
@@ -41,18 +46,22 @@ pub(super) fn arc(radius: f64, part: f64) -> Html {
 }
 
 /// The part of a node's election timeout that has passed.
-pub(super) fn passed(view: &View, node: NodeId) -> Option<f64> {
-    let timer = shown(view, view.frame.node(node)?)?;
+pub(super) fn passed(view: &View, clock: &Clock, node: NodeId) -> Option<f64> {
+    let timer = shown(
+        view.setup.system,
+        &clock.frame,
+        clock.now,
+        clock.frame.node(node)?,
+    )?;
     let steps = if view.reduced_motion {
         FEW_STEPS
     } else {
         STEPS
     };
-    let is_calm = view.playing && timer.progress(view.now) < SHORT;
-    let now = if is_calm {
-        view.throttled.now
+    let now = if timer.progress(clock.now) < SHORT {
+        clock.coarse_now
     } else {
-        view.now
+        clock.now
     };
     Some((timer.progress(now) * steps).floor() / steps)
 }

@@ -6,7 +6,7 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{ManualPage, PageView};
-use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::what_happens_if;
 use crate::ui::cluster::futures::offer_name;
 use crate::ui::cluster::tools::faults::Lab;
@@ -168,7 +168,7 @@ fn Sizes() -> Html {
 pub(crate) fn QuestionsDialog() -> Html {
     let open = use_view(View::lists_questions);
     let store = use_store();
-    let on_close = store.on(|()| LectureCommand::Ask(None));
+    let on_close = store.on(|()| SessionCommand::Ask(None));
     html! {
         <Dialog {open} {on_close} title={what_happens_if::title()} test_id="what-if"
             size={DialogSize::Full} manual={ManualPage::Questions}>

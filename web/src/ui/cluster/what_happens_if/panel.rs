@@ -6,7 +6,7 @@ use icondata_lu::LuChevronRight;
 use yew::prelude::*;
 
 use crate::model::{FuturesCommand, Prompt};
-use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::ui::shared::widgets::{Button, icon};
 use crate::{browser, texts, words};
 
@@ -78,6 +78,6 @@ fn show_all(store: &Store) -> Callback<MouseEvent> {
         if click.detail() > 0 {
             browser::blur();
         }
-        LectureCommand::Ask(Some(Prompt::WhatIf))
+        SessionCommand::Ask(Some(Prompt::WhatIf))
     })
 }

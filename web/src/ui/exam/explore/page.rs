@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Query, Searched};
-use crate::session::{ExploreCommand, Store, View, use_store, use_view};
+use crate::session::{ExploreCommand, Store, View, use_exam, use_store, use_view};
 use crate::texts::{explore, log_table, told};
 use crate::ui::exam::log_table::Storyboard;
 use crate::ui::shared::widgets::{Button, Hub, Weight};
@@ -40,7 +40,8 @@ pub(crate) fn ExplorePage() -> Html {
     let attempt = latest
         .as_ref()
         .and_then(|(asked, attempt)| Rc::ptr_eq(asked, query).then_some(attempt));
-    let (searched, language) = use_view(|view| (view.exam.searched().cloned(), view.language));
+    let searched = use_exam(|exam| exam.searched().cloned());
+    let language = use_view(|view| view.language);
     let fitting =
         searched.filter(|ended| attempt.is_none() && Ok(&ended.question) == question.as_ref());
     let answer = use_memo((fitting, language), |(ended, _)| {

@@ -8,7 +8,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Mistake, Query};
-use crate::session::{ChangeCommand, ExploreCommand, LearnCommand, Store, use_store, use_view};
+use crate::session::{
+    ChangeCommand, ExamState, ExploreCommand, LearnCommand, Store, use_exam, use_store, use_view,
+};
 use crate::texts::{explore, log_table, rule_changes};
 use crate::ui::exam::log_table::Storyboard;
 use crate::ui::shared::widgets::{Alone, Button, Weight, phrase_html};
@@ -35,7 +37,7 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
     let remembered = use_memo((mistake, language), |_| {
         mistake.in_paper().and_then(HarmStory::of)
     });
-    let is_covered = use_view(|view| view.exam.covers_verdict());
+    let is_covered = use_exam(ExamState::covers_verdict);
     let (headline, action) = if is_covered {
         (rule_changes::question().into(), log_table::reveal())
     } else {

@@ -26,6 +26,7 @@ pub(crate) struct AssignmentPageProps {
 
 #[component]
 pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
+    browser::use_root_attribute("data-document", true);
     let store = use_store();
     let place = use_lost_focus();
     let OpenAssignment { assignment, author } = &props.open;

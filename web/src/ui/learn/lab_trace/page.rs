@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_component::component;
 use yew::prelude::*;
 
-use crate::browser::{TraceError, use_size};
+use crate::browser::{TraceError, use_root_attribute, use_size};
 use crate::session::{OpenTrace, Store, TraceState, use_store, use_view};
 use crate::texts::{notice, teach, trace};
 use crate::ui::cluster::views::{OverviewLayout, trace_columns, trace_indexes};
@@ -17,6 +17,7 @@ use super::steps::steps;
 
 #[component]
 pub(crate) fn TracePage() -> Html {
+    use_root_attribute("data-document", true);
     let store = use_store();
     let open = use_view(|view| view.trace.clone());
     let panel = use_lost_focus();

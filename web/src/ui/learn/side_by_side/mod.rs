@@ -18,7 +18,8 @@ use yew::prelude::*;
 
 use crate::model::{ClassOrder, Item, PageView};
 use crate::session::{
-    Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_store, use_view,
+    Lane, LanePlayer, LaneStep, LearnCommand, LectureCommand, SessionCommand, use_class, use_store,
+    use_view,
 };
 use crate::ui::learn::lessons::text_html;
 use crate::ui::shared::widgets::{Button, Weight};
@@ -55,9 +56,10 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let page = use_view(|view| view.page);
     let is_full = page == PageView::Full;
     let is_presenting = page == PageView::Presenting;
+    browser::use_root_attribute("data-projected", is_presenting);
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let is_covered = use_state_eq(|| true);
-    let class = use_view(|view| view.class.report().cloned()).filter(|class| {
+    let class = use_class(|class, _| class.report().cloned()).filter(|class| {
         class.address.is_some() && class.phones > 0 && is_presenting && played.is_done
     });
     let systems = verdicts(&played.lanes);
@@ -155,8 +157,9 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
     let lecture = store.clone();
     let uncover = use_callback((), move |(), ()| {
         let view = store.view();
+        let voting = store.class();
         let class = if view.page == PageView::Presenting {
-            view.class.report()
+            voting.report()
         } else {
             None
         };
@@ -183,11 +186,12 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
                 _ => return,
             };
             let view = lecture.view();
+            let state = lecture.lecture();
             // The key that ends a blank screen does nothing else.
-            if view.lecture.is_blank() || event.default_prevented() {
+            if state.is_blank() || event.default_prevented() {
                 return;
             }
-            if view.followed_plan().is_some() && view.lecture.shows_verdicts() == is_onwards {
+            if state.followed_plan(&view).is_some() && state.shows_verdicts() == is_onwards {
                 // The neighbouring part of the lecture must not take the same key.
                 event.stop_immediate_propagation();
                 lecture.send(turn);

@@ -15,8 +15,8 @@ use crate::model::Unavailable::{
 };
 use crate::model::{Destination, PageDialog, PageView, Prompt, Shareable, Tab, Theme, pictures_of};
 use crate::session::{
-    ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand,
-    Store, TableCommand, View,
+    ChangeCommand, ExploreCommand, LearnCommand, PracticeCommand, SessionCommand, Store,
+    TableCommand, View,
 };
 use crate::texts::Voice;
 use crate::ui::cluster::actions::{
@@ -120,7 +120,7 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "console" => return tool(Tab::Console),
         // A projector has the faults below the questions.
         "faults" if view.page == PageView::Presenting => {
-            Ok(LectureCommand::Ask(Some(Prompt::WhatIf)).into())
+            Ok(SessionCommand::Ask(Some(Prompt::WhatIf)))
         }
         "faults" => return tool(Tab::Lab),
         "details" => return tool(Tab::Tables),
@@ -251,7 +251,7 @@ fn on_cluster(name: &str, store: &Store) -> Planned<SessionCommand> {
         "write" | "step-through" | "questions" if is_mesh(&view) => Err(OtherSystem),
         "write" => write_value(store).ok_or(Unfit),
         "step-through" => step_through_write(store).ok_or(Unfit),
-        "questions" => Ok(LectureCommand::Ask(Some(Prompt::WhatIf)).into()),
+        "questions" => Ok(SessionCommand::Ask(Some(Prompt::WhatIf))),
         _ => start_over(name, &view),
     }
 }

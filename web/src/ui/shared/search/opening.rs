@@ -36,7 +36,7 @@ impl Target {
         let view = store.view();
         let is_guided = view.throttled.lesson.is_some()
             || view.throttled.task.is_some()
-            || view.followed_plan().is_some();
+            || store.lecture().followed_plan(&view).is_some();
         match self.plan(store).err() {
             Some(Unavailable::Unknown) => Some(Unavailable::Unknown),
             // The way back to the cluster of a process is a reload, which no action survives.
@@ -60,13 +60,13 @@ impl Target {
             return browser::leave_for(address);
         }
         store.send(SessionCommand::Search(None));
-        if before.lecture.prompt().is_some() {
-            store.send(LectureCommand::Ask(None).into());
+        if before.prompt.is_some() {
+            store.send(SessionCommand::Ask(None));
         }
-        if before.lecture.is_blank() {
+        if store.lecture().is_blank() {
             store.send(LectureCommand::ToggleBlank.into());
         }
-        if before.class.shows_code() {
+        if store.class().shows_code() {
             store.send(ClassCommand::ToggleCode.into());
         }
         let obstacle = self.obstacle(store);

@@ -11,7 +11,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Shareable;
-use crate::session::use_view;
+use crate::session::{use_lecture, use_view};
 use crate::texts::{handout, header, plan, share, video};
 use crate::ui::cluster::tools::branches::Hash;
 use crate::ui::shared::video::{Handout, LectureHandout, VideoMaker};
@@ -48,7 +48,7 @@ pub(crate) fn Share() -> Html {
         (Part::More, "more", share::more()),
     ];
     let shareable = use_view(|view| view.screen.shareable());
-    let lecture = use_view(|view| view.lecture.plan().cloned());
+    let lecture = use_lecture(|lecture, _| lecture.plan().cloned());
     let has_lecture = lecture.is_some();
     let offered = parts.into_iter().filter(|(part, ..)| match part {
         Part::Link => true,

@@ -3,6 +3,7 @@
 use glassraft_component::component;
 use yew::prelude::*;
 
+use crate::browser::use_root_attribute;
 use crate::model::ManualPage;
 
 use super::lost_focus::use_lost_focus;
@@ -21,6 +22,7 @@ pub(crate) struct HubProps {
 
 #[component]
 pub(crate) fn Hub(props: &HubProps) -> Html {
+    use_root_attribute("data-document", true);
     let place = use_lost_focus();
     html! {
         <main class="hub" id={format!("hub-{}", props.name)} data-testid={props.name}>

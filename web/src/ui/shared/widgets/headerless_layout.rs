@@ -5,6 +5,7 @@ use icondata_lu::LuX;
 use yew::prelude::*;
 
 use super::button::{Button, Weight};
+use crate::browser::use_root_attribute;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::header;
@@ -19,6 +20,7 @@ pub(crate) struct AloneProps {
 pub(crate) fn Alone(props: &AloneProps) -> Html {
     let onclick = use_store().on_click(SessionCommand::ShowPage(PageView::Full));
     let is_presenting = use_view(|view| view.page == PageView::Presenting);
+    use_root_attribute("data-projected", is_presenting);
     let stop = header::stop_presenting();
     html! {
         <main class={classes!(props.class, is_presenting.then_some("on-projector"))}>

@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
-use crate::session::pause_text;
-use crate::session::{LessonView, Store, View, use_store, use_view};
+use crate::session::{
+    LectureState, LessonView, Store, View, pause_text, use_class, use_lecture, use_store, use_view,
+};
 use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::cluster::rules::DecidingRule;
 use crate::ui::cluster::views::{CONTROLS, DisplayKind, picture_or_chart};
@@ -35,34 +36,33 @@ const SIZE: Size = Size {
 #[component]
 pub(crate) fn ForPhones() -> Html {
     let store = use_store();
-    let shown = use_view(|view| {
+    let talk = use_lecture(|lecture, _| lecture.talk().clone());
+    let shown = use_class(|class, view| {
         let lesson = view.throttled.lesson.clone();
         let moment = (view.runs, view.throttled.frame.events, view.picture);
-        let look = (view.theme, languages(view));
-        (
-            lesson,
-            moment,
-            look,
-            view.lecture.talk().clone(),
-            view.caption(),
-            view.playing,
-        )
+        let look = (view.theme, languages(class, view));
+        (lesson, moment, look, view.caption(), view.playing)
     });
     let place = use_node_ref();
     let drawn_in = place.clone();
     let awaits_chart = use_unfinished_chart();
-    use_effect_with((shown, awaits_chart), move |((.., is_playing), _)| {
-        let make = async move |from: &Store| {
-            let view = from.view();
-            match SlideTexts::shown(&view) {
-                Some(slide) => Some(slide_screen(&view, &slide)),
-                None if awaits_chart || view.asks_without_picture() => screen(from, String::new()),
-                None => screen(from, picture(from, &drawn_in).await?),
-            }
-        };
-        let sending = (!is_playing).then(|| send(store, SETTLED_MS, make));
-        move || drop(sending)
-    });
+    use_effect_with(
+        (shown, talk, awaits_chart),
+        move |((.., is_playing), ..)| {
+            let make = async move |from: &Store| {
+                let view = from.view();
+                match SlideTexts::shown(&from.lecture(), &view) {
+                    Some(slide) => Some(slide_screen(&from.lecture(), &view, &slide)),
+                    None if awaits_chart || view.asks_without_picture() => {
+                        screen(from, String::new())
+                    }
+                    None => screen(from, picture(from, &drawn_in).await?),
+                }
+            };
+            let sending = (!is_playing).then(|| send(store, SETTLED_MS, make));
+            move || drop(sending)
+        },
+    );
     html! { <div class="for-phones card views" aria-hidden="true" inert=true><div class="picture" ref={place} /></div> }
 }
 
@@ -131,7 +131,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let offered = question.map(|asked| asked.answers.len());
     let named = lesson.question_name().zip(offered);
     Some(PhoneScreen {
-        lesson: name_for_votes(&view),
+        lesson: name_for_votes(&store.lecture(), &view),
         texts: PhoneTexts {
             title,
             step: phrase!(
@@ -157,8 +157,8 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
 }
 
 /// The name under which the votes are kept. Generated lessons often share a title, so that is the last resort.
-fn name_for_votes(view: &View) -> String {
-    let plan = view.lecture.plan().filter(|it| it.run.is_some());
+fn name_for_votes(lecture: &LectureState, view: &View) -> String {
+    let plan = lecture.plan().filter(|it| it.run.is_some());
     match (plan, view.exercise(), &view.throttled.lesson) {
         (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
         (_, Some(exercise), _) => exercise.question.id().to_string(),
@@ -169,17 +169,17 @@ fn name_for_votes(view: &View) -> String {
     }
 }
 
-fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
+fn slide_screen(lecture: &LectureState, view: &View, slide: &SlideTexts) -> PhoneScreen {
     let mut sentence = vec![(slide.title.text(), "heading")];
     sentence.extend(slide.lines.iter().map(|(marker, text)| match marker {
         Some(sign) => (format!("{sign} {text}"), "line"),
         None => (text.to_string(), "line"),
     }));
-    let plan = view.followed_plan();
+    let plan = lecture.followed_plan(view);
     let title =
         plan.map(|it| words::lecture_parts::title(&words::lecture_parts::part(it, 0)).text());
     PhoneScreen {
-        lesson: name_for_votes(view),
+        lesson: name_for_votes(lecture, view),
         texts: PhoneTexts {
             title: title.unwrap_or_default(),
             dark: view.is_dark(),

@@ -7,6 +7,7 @@ use gloo::timers::callback::Timeout;
 use icondata_lu::LuX;
 use yew::prelude::*;
 
+use crate::browser::use_root_attribute;
 use crate::model::ClassReport;
 use crate::session::{ClassCommand, use_store};
 use crate::texts;
@@ -27,6 +28,7 @@ pub(crate) struct JoinProps {
 
 #[component]
 pub(crate) fn Join(props: &JoinProps) -> Html {
+    use_root_attribute("data-joining", true);
     let JoinProps { class, address } = props;
     let store = use_store();
     let is_late = use_state_eq(|| false);

@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{ClassOrder, PhoneScreen, PhoneTranslation};
-use crate::session::{Store, View, load_language};
+use crate::session::{ClassState, Store, View, load_language};
 use crate::texts;
 
 /// How often a screen is tried while the app is busy, and the time between two tries in ms.
@@ -18,8 +18,8 @@ const MAX_TRIES: usize = 100;
 const RETRY_MS: i32 = 20;
 
 /// The tags of the languages of the phones, and of the projector.
-pub(super) fn languages(view: &View) -> (Vec<String>, &'static str) {
-    let of_phones = view.class.report().map(|class| class.languages.clone());
+pub(super) fn languages(class: &ClassState, view: &View) -> (Vec<String>, &'static str) {
+    let of_phones = class.report().map(|report| report.languages.clone());
     (of_phones.unwrap_or_default(), view.language)
 }
 
@@ -46,7 +46,7 @@ pub(super) fn send(
     let is_dropped = Rc::clone(&is_outdated);
     let task = async move {
         let make = async || screen(&store).await;
-        let whole = in_languages(&languages(&store.view()).0, make).await;
+        let whole = in_languages(&languages(&store.class(), &store.view()).0, make).await;
         if let Some(current) = whole
             && !is_dropped.get()
         {

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::model::{
     ClassReport, Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, VotePhase,
 };
-use crate::session::{Store, use_store, use_view};
+use crate::session::{Store, use_class, use_store};
 use crate::ui::shared::widgets::PtrEq;
 use crate::{texts, words};
 
@@ -48,7 +48,7 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
         ..
     } = props;
     let store = use_store();
-    let look = use_view(|view| (view.theme, languages(view)));
+    let look = use_class(|class, view| (view.theme, languages(class, view)));
     let shown = (
         props.source.clone(),
         props.topic.clone(),

@@ -4,7 +4,7 @@ use glassraft_component::component;
 use glassraft_lessons::lesson::PlayedQuestion;
 use yew::prelude::*;
 
-use crate::session::{LessonView, View, use_store, use_view};
+use crate::session::{LessonView, View, use_class, use_lecture, use_store, use_view};
 use crate::texts::{self, speaker};
 use crate::ui::cluster::rules::{RulesPanel, has_rule_line};
 use crate::ui::learn::lessons::{paragraphs, remember_html, step_class, text_html};
@@ -22,9 +22,10 @@ pub(super) struct LessonNotesProps {
 #[component]
 pub(super) fn LessonNotes(props: &LessonNotesProps) -> Html {
     let LessonNotesProps { lesson, is_covered } = props;
-    let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
+    let (report, shows_code) = use_class(|class, view| (class.presented(view), class.shows_code()));
     let has_rules = use_view(|view| has_rule_line(view) && !view.asks_without_picture());
-    let (is_lecture, _) = use_view(|view| (view.followed_plan().is_some(), view.page));
+    let (is_lecture, _) =
+        use_lecture(|lecture, view| (lecture.followed_plan(view).is_some(), view.page));
     let store = use_store();
     let pause = lesson.pauses[lesson.current];
     let steps = &lesson.played.steps;
@@ -39,7 +40,7 @@ pub(super) fn LessonNotes(props: &LessonNotesProps) -> Html {
         Some(match (lesson.left, lesson.arrived) {
             (true, _) => Next::new(texts::lesson_texts::return_to_step(pause.step + 1)),
             (_, false) => Next::new(texts::lesson_texts::skip()),
-            _ if is_last => return next_turn(&store.view()),
+            _ if is_last => return next_turn(&store.lecture(), &store.view()),
             _ if lesson.waits_for_answer() => Next::of_question(class, *is_covered),
             _ => Next::new(texts::lesson_texts::next()),
         })

@@ -4,7 +4,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::Item;
-use crate::session::{Turn, View, use_store, use_view};
+use crate::session::{LectureState, Turn, View, use_class, use_lecture, use_store};
 use crate::texts::{self, speaker};
 use crate::ui::learn::lessons::paragraphs;
 use crate::ui::shared::widgets::phrase_html;
@@ -16,21 +16,21 @@ use super::answers::Next;
 /// The notes while the projector shows a slide.
 #[component]
 pub(super) fn SlideNotes() -> Html {
-    let (report, shows_code, ..) = use_view(|view| {
-        (
-            view.presented_class(),
-            view.class.shows_code(),
-            view.lecture.talk().clone(),
-        )
-    });
-    let view = use_store().view();
-    let Some(slide) = SlideTexts::shown(&view) else {
+    let (report, shows_code) = use_class(|class, view| (class.presented(view), class.shows_code()));
+    let _talk = use_lecture(|lecture, _| lecture.talk().clone());
+    let store = use_store();
+    let view = store.view();
+    let state = store.lecture();
+    let Some(slide) = SlideTexts::shown(&state, &view) else {
         return html! {};
     };
     let lecture = || {
         Some(
-            words::lecture_parts::title(&words::lecture_parts::part(view.followed_plan()?, 0))
-                .text(),
+            words::lecture_parts::title(&words::lecture_parts::part(
+                state.followed_plan(&view)?,
+                0,
+            ))
+            .text(),
         )
     };
     let lesson = view
@@ -47,19 +47,20 @@ pub(super) fn SlideNotes() -> Html {
                 { slide.lines_html() }
                 <OwnNotes />
             </section>
-            { Next::html(at_code.or_else(|| next_turn(&view)), view.followed_plan().is_some()) }
+            { Next::html(at_code.or_else(|| next_turn(&state, &view)), state.followed_plan(&view).is_some()) }
             <section class="after" data-testid="speaker-after" tabindex="0"><ComingParts /></section>
         </>
     }
 }
 
 /// What *Next* does at the end of a lesson or on a slide; `None` if nothing follows.
-pub(super) fn next_turn(view: &View) -> Option<Next> {
-    let title = match view.turn_onwards()? {
+pub(super) fn next_turn(lecture: &LectureState, view: &View) -> Option<Next> {
+    let title = match lecture.turn_onwards(view)? {
         Turn::Takeaway => texts::lesson_texts::remember().into(),
-        Turn::Part(index) => {
-            words::lecture_parts::title(&words::lecture_parts::part(view.followed_plan()?, index))
-        }
+        Turn::Part(index) => words::lecture_parts::title(&words::lecture_parts::part(
+            lecture.followed_plan(view)?,
+            index,
+        )),
         Turn::Lesson(lesson) => words::lessons::title(Item::Lesson(lesson)).into(),
         Turn::Plan => texts::plan::back().into(),
         Turn::Nowhere => return None,
@@ -73,7 +74,7 @@ pub(super) fn next_turn(view: &View) -> Option<Next> {
 /// The notes that the lecture's author has written for the current part.
 #[component]
 pub(super) fn OwnNotes() -> Html {
-    let plan = use_view(|view| view.followed_plan().cloned());
+    let plan = use_lecture(|lecture, view| lecture.followed_plan(view).cloned());
     let notes = plan.map(|it| words::lecture_parts::part(&it, it.place.part).notes);
     html! {
         if let Some(written) = notes.filter(|all| !all.is_empty()) {
@@ -87,7 +88,7 @@ pub(super) const JUMP: &str = "part-";
 
 #[component]
 pub(super) fn ComingParts() -> Html {
-    let followed = use_view(|view| view.followed_plan().cloned());
+    let followed = use_lecture(|lecture, view| lecture.followed_plan(view).cloned());
     let Some(plan) = followed.filter(|it| it.next_part().is_some()) else {
         return html! {};
     };

@@ -6,7 +6,7 @@ use glassraft_component::component;
 use glassraft_lessons::lesson::LessonSource;
 use yew::prelude::*;
 
-use crate::session::{Lane, use_store, use_view};
+use crate::session::{Lane, use_class, use_lecture, use_store};
 use crate::ui::learn::lessons::{paragraphs, text_html};
 use crate::ui::learn::side_by_side::{use_played, verdicts};
 use crate::ui::shared::widgets::PtrEq;
@@ -28,15 +28,18 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
     let title = use_memo(props.source.clone(), |source| {
         words::course::lesson_title(source)
     });
-    let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
-    let is_shown = use_view(|view| view.lecture.shows_verdicts());
+    let (report, shows_code) = use_class(|class, view| (class.presented(view), class.shows_code()));
+    let is_shown = use_lecture(|lecture, _| lecture.shows_verdicts());
     let class = report.as_deref().map(|report| (report, SYSTEMS_QUESTION));
     let at_code = report
         .as_ref()
         .and_then(|report| Next::of_code(report, shows_code));
-    let view = use_store().view();
+    let store = use_store();
+    let view = store.view();
     let at_question = || (!is_shown).then(|| Next::of_question(class, props.is_covered));
-    let next = at_code.or_else(at_question).or_else(|| next_turn(&view));
+    let next = at_code
+        .or_else(at_question)
+        .or_else(|| next_turn(&store.lecture(), &view));
     let (text, right) = question_on_systems(&verdicts(&played.lanes));
     let answer = |(index, lane): (usize, &Rc<Lane>)| {
         let verdict = lane.steps.iter().rev().find_map(|step| step.verdict());
@@ -55,7 +58,7 @@ pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
                 { for played.lanes.first().map(|lane| paragraphs(&lane.intro)) }
                 if played.is_done { { question(text.into(), answers, class, props.is_covered && !is_shown) } }
             </section>
-            { Next::html(next, view.followed_plan().is_some()) }
+            { Next::html(next, store.lecture().followed_plan(&view).is_some()) }
         </>
     }
 }

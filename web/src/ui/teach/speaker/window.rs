@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, SecondWindow};
 use crate::model::Notice;
-use crate::session::{LectureCommand, PlanCommand, SessionCommand, Store, use_store, use_view};
+use crate::session::{LectureCommand, PlanCommand, SessionCommand, Store, use_lecture, use_store};
 use crate::texts;
 use crate::ui::shared::language::InLanguage;
 
@@ -23,7 +23,7 @@ const NOTICE_MS: u32 = 5_000;
 #[component]
 pub(crate) fn Speaker() -> Html {
     let store = use_store();
-    let is_open = use_view(|view| view.lecture.has_speaker());
+    let is_open = use_lecture(|lecture, _| lecture.has_speaker());
     let state = use_reducer(SpeakerChoices::default);
     let root = use_state_eq(|| None);
     let set_root = root.setter();

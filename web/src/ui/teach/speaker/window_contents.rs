@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Mirror};
 use crate::model::{PageView, Punctuality};
-use crate::session::{LessonView, View, use_view};
+use crate::session::{ClassState, LessonView, View, use_class, use_lecture, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::cluster::prompt::Prompted;
 use crate::ui::cluster::what_happens_if::QuestionList;
@@ -49,7 +49,7 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
     let is_covered = use_one_screen() && !was_uncovered;
     let lesson = use_view(|view| view.throttled.lesson.clone());
     let systems = use_view(|view| view.side_by_side().cloned().map(PtrEq));
-    let has_class = use_view(View::presented_class).is_some();
+    let has_class = use_class(ClassState::presented).is_some();
     let is_presenting = use_view(|view| view.page == PageView::Presenting);
     let (shows_slide, is_alone) =
         use_view(|view| (view.shows_slide(), view.asks_without_picture()));
@@ -142,7 +142,7 @@ fn Clock(props: &ClockProps) -> Html {
         move || drop(timer)
     });
     let now = browser::epoch_ms();
-    let plan = use_view(|view| view.lecture.plan().cloned());
+    let plan = use_lecture(|lecture, _| lecture.plan().cloned());
     let started_ms = plan.as_ref().map_or(props.started_ms, |it| it.started_ms);
     let seconds = now.saturating_sub(started_ms.unwrap_or(now)) / 1_000;
     let punctuality = plan.as_ref().map(|it| it.punctuality(seconds));

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::stop::{Stop, acknowledged};
+use glassraft_run::Frame;
 use glassraft_world::RaftMessage;
 
 use crate::session::view::View;
@@ -9,9 +10,14 @@ use crate::session::view::View;
 impl View {
     /// The members that a leader knows to have an entry, in the order in which it has learned so.
     pub fn acknowledged(&self, leader: NodeId, index: u64) -> Vec<NodeId> {
+        self.acknowledged_in(&self.frame, leader, index)
+    }
+
+    /// The members that a leader knows to have an entry, in a frame that may be later than that of the view.
+    pub fn acknowledged_in(&self, frame: &Frame, leader: NodeId, index: u64) -> Vec<NodeId> {
         acknowledged(
             &self.throttled.insight.acknowledgements,
-            &self.frame,
+            frame,
             leader,
             index,
         )

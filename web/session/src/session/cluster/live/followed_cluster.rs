@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
-use glassraft_run::{Catalogs, ClusterReport, Follower, read_report};
+use glassraft_run::{Catalogs, ClusterReport, Follower, Overview, read_report};
 use glassraft_share::ScenarioError;
 use glassraft_share::run_log::{self, Line, Reader};
 use glassraft_world::Action;
@@ -18,6 +18,9 @@ const MAX_ENTRIES: usize = 200;
 
 /// The lag, in µs, beyond which the app first catches up with the cluster.
 const CATCHING_UP_US: Micros = 2_000_000;
+
+/// The lag, in µs, beyond which the app shows only its progress while it catches up.
+const REPLAYING_US: Micros = 10_000_000;
 
 /// A request of the user to the process that runs the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,6 +39,12 @@ struct EntryLine {
     entry: ConsoleEntry,
 }
 
+/// A line with the present state of the cluster.
+#[derive(Debug, Deserialize)]
+struct OverviewLine {
+    overview: Overview,
+}
+
 /// A cluster that another process runs.
 pub(crate) struct Remote {
     reader: Reader,
@@ -45,6 +54,10 @@ pub(crate) struct Remote {
     /// What the members report, if the process shows a real cluster. Then the run never begins.
     pub(crate) report: Option<Rc<ClusterReport>>,
     pub(crate) catalogs: Catalogs,
+    /// The present state of a simulated cluster.
+    pub(crate) overview: Option<Rc<Overview>>,
+    /// Whether the app is so far behind that it replays the run without showing it.
+    pub(crate) is_replaying: bool,
     /// The lines that all connected users have typed into the console of the process.
     pub(crate) entries: BTreeMap<EntryId, Rc<ConsoleEntry>>,
     /// Requests that are not sent yet.
@@ -60,6 +73,8 @@ impl Remote {
             knows_present: false,
             report: None,
             catalogs: Catalogs::default(),
+            overview: None,
+            is_replaying: false,
             entries: BTreeMap::new(),
             outbox: Vec::new(),
         }
@@ -75,6 +90,11 @@ impl Remote {
                         self.entries.pop_first();
                     }
                 }
+                continue;
+            }
+            if line.starts_with("{\"overview\"") {
+                self.overview =
+                    browser::from_json(line).map(|OverviewLine { overview }| Rc::new(overview));
                 continue;
             }
             if let Some(first) = line.strip_prefix("entries from ") {
@@ -102,6 +122,11 @@ impl Remote {
     /// Whether the app, when it shows this time, is still replaying what happened before it was opened.
     pub(crate) fn is_behind(&self, now: Micros) -> bool {
         !self.knows_present || self.follower.end() > now + CATCHING_UP_US
+    }
+
+    /// Whether the app, when it shows this time, is too far behind for the moments on the way to be worth showing.
+    pub(super) fn is_far_behind(&self, now: Micros) -> bool {
+        !self.knows_present || self.follower.end() > now + REPLAYING_US
     }
 
     pub(crate) fn act(&mut self, actions: &[Action]) {

@@ -35,6 +35,8 @@ impl Remote {
         player.measure_room();
         let mut remote = Self::new(reader);
         remote.receive(rest, &mut player)?;
+        // A short run is ready before the first picture.
+        remote.continue_following(&mut player, 0, true, || true)?;
         Ok((remote, player))
     }
 
@@ -87,6 +89,13 @@ impl Remote {
         }
         if player.playback.is_live() {
             player.playback.drop_copy();
+        }
+        let now = player.end();
+        let was_replaying = self.is_replaying;
+        self.is_replaying =
+            keeps_up && (self.is_far_behind(now) || was_replaying && self.is_behind(now));
+        if self.is_replaying {
+            return Ok(());
         }
         if keeps_up {
             if player.event_count() - player.playback.frame().events > MAX_SHOWN_EVENTS {

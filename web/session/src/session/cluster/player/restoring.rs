@@ -65,6 +65,17 @@ impl Player {
         Ok(true)
     }
 
+    /// The replay of the run that is being opened, while the player has only an empty run in its place.
+    pub(crate) fn opening_replay(&self) -> Option<&Replay> {
+        let Some(Work::Restore(restoring)) = &self.work else {
+            return None;
+        };
+        match &restoring.step {
+            RestoringStep::Replay(replay, _) if self.end() == 0 => Some(replay),
+            _ => None,
+        }
+    }
+
     /// Returns to branches that this player had before.
     pub(crate) fn return_to(
         &mut self,

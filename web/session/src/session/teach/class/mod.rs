@@ -4,6 +4,5 @@ mod state;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 
-pub use state::ClassCommand;
 pub(crate) use state::ClassEffect;
-pub(crate) use state::ClassState;
+pub use state::{ClassCommand, ClassState};

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::model::{ClassOrder, ClassReport, PageView, VotePhase};
 use crate::session::learn::lesson_view::LessonView;
+use crate::session::view::View;
 
 /// A command about the class.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -48,6 +49,14 @@ pub struct ClassState {
 }
 
 impl ClassState {
+    /// The class that is open, if a view is presented.
+    pub fn presented(&self, view: &View) -> Option<Rc<ClassReport>> {
+        if view.page != PageView::Presenting {
+            return None;
+        }
+        self.opened().cloned()
+    }
+
     /// The class that can vote; `None` unless `glassraft class` serves the app.
     pub fn report(&self) -> Option<&Rc<ClassReport>> {
         self.report.as_ref()

@@ -5,9 +5,6 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{LecturePlace, LectureSource};
 use glassraft_lessons::lesson::BuiltInLesson;
 
-use crate::model::Prompt;
-use crate::session::cluster::client_form::FormCommand;
-
 /// A command of a lecturer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LectureCommand {
@@ -18,10 +15,6 @@ pub enum LectureCommand {
     TurnBackwards(Turn),
     /// Blank the screen, or show it again.
     ToggleBlank,
-    /// Ask something in place of the sentence above the view, or show that again.
-    Ask(Option<Prompt>),
-    Form(FormCommand),
-
     /// The systems side by side have shown their verdicts, or hidden them.
     VerdictsShown(bool),
     /// Open the speaker's window, or close it.

@@ -6,5 +6,5 @@ mod state;
 mod tests;
 
 pub use command::{LectureCommand, PlanCommand, Turn};
-pub(crate) use state::LectureState;
+pub use state::LectureState;
 pub(crate) use state::{LectureEffect, Projected, Stage, Stop};

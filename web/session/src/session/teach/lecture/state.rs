@@ -8,8 +8,7 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
 use glassraft_lessons::lesson::{BuiltInLesson, LessonError, LessonSource};
 
-use crate::model::{Draft, Plan, Prompt, Screen, Talk};
-use crate::session::cluster::client_form::{FormCommand, FormState};
+use crate::model::{Plan, Screen, Talk};
 use crate::session::learn::lesson_preparation::LessonOpening;
 use crate::session::learn::lesson_view::LessonView;
 use crate::words::lecture_parts::{Staging, part};
@@ -59,8 +58,6 @@ type Outcome = Result<Option<LectureEffect>, LessonError>;
 #[derive(Clone, Default)]
 pub struct LectureState {
     talk: Talk,
-    prompt: Option<Rc<Prompt>>,
-    form: Rc<FormState>,
     shows_verdicts: bool,
     has_speaker: bool,
     blank: bool,
@@ -74,19 +71,6 @@ impl LectureState {
 
     pub fn plan(&self) -> Option<&Plan> {
         self.talk.plan.as_ref()
-    }
-
-    /// What is asked in place of the sentence above the view.
-    pub fn prompt(&self) -> Option<&Rc<Prompt>> {
-        self.prompt.as_ref()
-    }
-
-    pub fn form(&self) -> &FormState {
-        &self.form
-    }
-
-    pub(crate) fn form_mut(&mut self) -> &mut FormState {
-        Rc::make_mut(&mut self.form)
     }
 
     /// Whether the verdicts on systems side by side are shown. The class guesses first.
@@ -113,12 +97,10 @@ impl LectureState {
     ) -> Outcome {
         match command {
             LectureCommand::Plan(plan) => return self.execute_plan(plan, now_ms),
-            LectureCommand::TurnOnwards(turn) => return self.turn_onwards(turn, lesson),
-            LectureCommand::TurnBackwards(turn) => return self.turn_backwards(turn),
+            LectureCommand::TurnOnwards(turn) => return self.go_onwards(turn, lesson),
+            LectureCommand::TurnBackwards(turn) => return self.go_backwards(turn),
 
             LectureCommand::ToggleBlank => self.blank = !self.blank,
-            LectureCommand::Ask(prompt) => self.prompt = prompt.map(Rc::new),
-            LectureCommand::Form(change) => self.form_mut().execute(change),
             LectureCommand::VerdictsShown(are_shown) => self.shows_verdicts = are_shown,
             LectureCommand::ShowSpeaker(is_open) => self.has_speaker = is_open,
         }
@@ -165,7 +147,7 @@ impl LectureState {
         }
     }
 
-    fn turn_onwards(&mut self, turn: Turn, lesson: Option<&LessonView>) -> Outcome {
+    fn go_onwards(&mut self, turn: Turn, lesson: Option<&LessonView>) -> Outcome {
         match turn {
             Turn::Takeaway => {
                 self.talk.shows_takeaway = true;
@@ -182,7 +164,7 @@ impl LectureState {
         }
     }
 
-    fn turn_backwards(&mut self, turn: Turn) -> Outcome {
+    fn go_backwards(&mut self, turn: Turn) -> Outcome {
         match turn {
             Turn::Takeaway => {
                 self.talk.shows_takeaway = false;
@@ -272,16 +254,10 @@ impl LectureState {
         self.talk.plan = plan;
     }
 
-    /// Drops all that was about the run that has just been replaced, and puts what was typed for the new one into the form.
-    pub(crate) fn change_run(&mut self, draft: Draft) {
+    /// Drops all that was about the run that has just been replaced.
+    pub(crate) fn change_run(&mut self) {
         self.talk.shows_takeaway = false;
         self.talk.earlier = Vec::new();
-        self.form_mut().execute(FormCommand::Edit(draft));
-        self.close_prompt();
-    }
-
-    pub(crate) fn close_prompt(&mut self) {
-        self.prompt = None;
     }
 
     pub(crate) fn end_blank(&mut self) {

@@ -7,7 +7,7 @@ use glassraft_world::Topology;
 use yew::prelude::*;
 
 use crate::model::Inspection;
-use crate::session::{SessionCommand, Store, use_store, use_view};
+use crate::session::{SessionCommand, Store, use_clock, use_store, use_view};
 use crate::texts::numbers::grouped;
 use crate::texts::{Argument, phrase, workloads};
 use crate::ui::shared::widgets::{Button, Select, px};
@@ -31,12 +31,12 @@ const INTERVAL_US: u64 = 500_000;
 #[component]
 pub(crate) fn TestFigures() -> Html {
     let store = use_store();
-    let (time, may_act) = use_view(|view| {
-        let cluster = view.throttled.cluster.as_ref();
-        (
-            view.end / INTERVAL_US,
-            cluster.is_some_and(|live| live.may_act),
-        )
+    let time = use_clock(|_, clock| clock.end / INTERVAL_US);
+    let may_act = use_view(|view| {
+        view.throttled
+            .cluster
+            .as_ref()
+            .is_some_and(|live| live.may_act)
     });
     let challenge = use_state_eq(|| 0);
     let copy = use_memo(time, |_| {

@@ -157,7 +157,7 @@ fn log(
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
-            <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
+            <LogCell key={*row.indexes.end()} row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
                 {is_asked_about} {is_subject} {below_wires} least={props.layout.measures.least} on_entry={&props.on_entry} />
         }
     });

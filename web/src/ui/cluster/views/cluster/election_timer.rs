@@ -6,7 +6,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
 use yew::prelude::*;
 
-use crate::session::{View, use_view};
+use crate::session::{Clock, View, use_clock, use_view};
 use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::shared::widgets::px;
 
@@ -20,6 +20,9 @@ const SMALLEST_PX: f64 = 11.0;
 /// The thickness of the ring, in radii of the node.
 const THICKNESS_RADII: f64 = 0.22;
 
+/// The width of a follower's outline, which the ring must not cover.
+const OUTLINE_PX: f64 = 1.2;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct ElectionTimerProps {
     pub(super) node: NodeId,
@@ -30,8 +33,8 @@ pub(super) struct ElectionTimerProps {
 pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
     let ElectionTimerProps { node, layout } = props;
     let id = *node;
-    let (of_timeout, is_first) =
-        use_view(move |view| (passed_at_follower(view, id), is_first_to_time_out(view, id)));
+    let of_timeout = use_clock(move |view, clock| passed_at_follower(view, clock, id));
+    let is_first = use_view(move |view| is_first_to_time_out(view, id));
     let Some(center) = layout.center(id.index()) else {
         return html! { <g /> };
     };
@@ -51,13 +54,13 @@ pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
 /// The radius and the thickness of the ring, which lies just inside the circle of a follower.
 pub(super) fn ring(measures: &Measures) -> (f64, f64) {
     let thickness = THICKNESS_RADII * measures.radius;
-    (measures.radius - thickness / 2.0, thickness)
+    (measures.radius - (thickness + OUTLINE_PX) / 2.0, thickness)
 }
 
 /// The part of a node's timeout that has passed. Only the circle of a follower has room for a ring.
-fn passed_at_follower(view: &View, node: NodeId) -> Option<f64> {
+fn passed_at_follower(view: &View, clock: &Clock, node: NodeId) -> Option<f64> {
     if view.frame.node(node)?.role() != Some(Role::Follower) {
         return None;
     }
-    passed(view, node)
+    passed(view, clock, node)
 }

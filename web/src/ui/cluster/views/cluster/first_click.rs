@@ -7,7 +7,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{SessionCommand, use_store, use_traffic, use_view};
 use crate::ui::cluster::views::messages_in_flight::is_quiet;
 use crate::{browser, texts, words};
 
@@ -64,7 +64,8 @@ pub(super) struct FirstClickProps {
 pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
     let store = use_store();
     let leader = use_hinted_leader();
-    let idle = use_view(move |view| Some((leader?, view.setup.system, is_quiet(view))));
+    let idle =
+        use_traffic(move |view, clock| Some((leader?, view.setup.system, is_quiet(view, clock))));
     let label = idle.and_then(|(leader, system, has_free_band)| {
         let lines = [
             words::systems::first_click(system, browser::is_touch_screen()),

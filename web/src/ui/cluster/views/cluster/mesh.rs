@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::model::MenuTarget;
-use crate::session::{View, use_store, use_view};
+use crate::session::{View, use_clock, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
 use crate::texts::{phrase, workloads};
 use crate::ui::cluster::views::geometry::Point;
@@ -217,12 +217,12 @@ struct MeshFlightsProps {
 fn MeshFlights(props: &MeshFlightsProps) -> Html {
     let MeshFlightsProps { places, on_point } = props;
     let store = use_store();
-    let (events, now) = use_view(|view| (view.frame.events, view.now));
+    let (events, now) = use_clock(|_, clock| (clock.frame.events, clock.now));
     let of_services = use_memo(events, |_| {
         store.query(|session| session.programs().service_flights())
     });
-    let view = store.view();
-    let flights = view.frame.in_flight.by_age();
+    let clock = store.clock();
+    let flights = clock.frame.in_flight.by_age();
     let calls = of_services
         .iter()
         .filter(|flight| flight.message.arrives_at > now);

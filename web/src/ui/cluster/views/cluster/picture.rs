@@ -1,4 +1,5 @@
-//! The Cluster view as a whole. Its parts are listed from back to front, in the order in which SVG paints them.
+//! The Cluster view as a whole. Its parts are listed from back to front, in the order in which SVG paints them. On the
+//! page, those that move and those that cover them have a layer of their own.
 
 use std::rc::Rc;
 
@@ -14,6 +15,7 @@ use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
+use crate::ui::cluster::views::layer::layer;
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::node_and_message_shapes::hatch;
 use crate::ui::cluster::why::{ReasonList, use_answer};
@@ -110,8 +112,24 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
         (!has_roles).then_some("without-roles"),
         named.hides_terms.then_some("without-terms")
     );
+    let moving = html! {
+        <>
+            if has_roles {
+                <g>{ each_node(&|node| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} /> }) }</g>
+            }
+            <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
+                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
+            <StrayMessages layout={Rc::clone(layout)} />
+            if props.is_usable {
+                <FirstClick layout={Rc::clone(layout)} />
+                <InvitationLabel layout={Rc::clone(layout)} />
+                <ClickCue layout={Rc::clone(layout)} />
+            }
+            <BrokenRulesLabel layout={Rc::clone(layout)} />
+        </>
+    };
     let drawing = html! {
-        <svg {class} width={px(width)} height={px(height)}
+        <svg class={class.clone()} width={px(width)} height={px(height)}
             viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
             aria-label={texts::views::cluster_view()}>
             { hatch() }
@@ -128,9 +146,6 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
                 if has_roles { <Meters layout={Rc::clone(layout)} /> }
             }
-            if has_roles {
-                <g>{ each_node(&|node| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} /> }) }</g>
-            }
             <g>{ each_node(&|node| html! {
                 <Node key={node.number()} {node} layout={Rc::clone(layout)} names_only={props.names_only}
                     catalog={content.spoken(node)} open_menu={open_menu.clone()} />
@@ -141,15 +156,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             if real_cluster.is_none() {
                 <RowLabels layout={Rc::clone(layout)} content={Rc::clone(&content)} asking={has_controls.then(|| asking.clone())} />
             }
-            <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
-                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
-            <StrayMessages layout={Rc::clone(layout)} />
-            if props.is_usable {
-                <FirstClick layout={Rc::clone(layout)} />
-                <InvitationLabel layout={Rc::clone(layout)} />
-                <ClickCue layout={Rc::clone(layout)} />
-            }
-            <BrokenRulesLabel layout={Rc::clone(layout)} />
+            if !props.is_usable { { moving.clone() } }
         </svg>
     };
     if !props.is_usable {
@@ -158,6 +165,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     html! {
         <>
             <Scroller content={Rc::clone(&content)} browsing={browsing.clone()}>{ drawing }</Scroller>
+            { layer(layout.size, class, moving) }
             if has_catalogs && has_controls { <Controls content={Rc::clone(&content)} {browsing} /> }
             if has_catalogs { { spoken_table(&content) } }
             <div>

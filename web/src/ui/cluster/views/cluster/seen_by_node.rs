@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::model::MenuTarget;
-use crate::session::{SessionCommand, Store, use_store, use_view};
+use crate::session::{SessionCommand, Store, use_clock, use_store, use_view};
 use crate::texts::{self, Voice, knowledge};
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::catalog_controls::Asking;
@@ -55,7 +55,7 @@ pub(in crate::ui::cluster::views) struct KnownPictureProps {
 pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> Html {
     let store = use_store();
     let found = use_view(|view| view.throttled.knowledge.clone());
-    let timer = use_view(|view| passed(view, view.seen_by()?));
+    let timer = use_clock(|view, clock| passed(view, clock, view.seen_by()?));
     let system = use_view(|view| view.setup.system);
     let columns = use_memo(
         (found.clone(), props.size, props.kind),

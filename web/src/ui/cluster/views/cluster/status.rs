@@ -175,7 +175,7 @@ impl Status {
 
 /// How long a node's election timer still runs, if its heartbeats are overdue.
 fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
-    let timer = timer_arc::shown(view, node)?;
+    let timer = timer_arc::shown(view.setup.system, &view.frame, view.now, node)?;
     let options = &view.setup.options;
     let heartbeat_us = view.frame.raft_settings().heartbeat_us().map_or(
         options.tick_us * u64::from(options.heartbeat_ticks),

@@ -5,7 +5,7 @@ use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::MenuTarget;
-use crate::session::{use_store, use_view};
+use crate::session::{use_clock, use_store, use_view};
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
@@ -84,6 +84,6 @@ pub(super) struct BadgeTimerProps {
 #[component]
 pub(super) fn BadgeTimer(props: &BadgeTimerProps) -> Html {
     let node = props.node;
-    let passed = use_view(move |view| passed(view, node));
+    let passed = use_clock(move |view, clock| passed(view, clock, node));
     html! { <g transform={scaled(props.radius)}>{ passed.map(|part| arc(DRAWN_RADIUS_PX + 4.6, part)) }</g> }
 }

@@ -8,7 +8,7 @@ use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag, as_shown};
-use crate::session::use_view;
+use crate::session::{use_traffic, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::widgets::px;
 use crate::words;
@@ -16,6 +16,7 @@ use crate::words;
 use super::super::geometry::Point;
 use super::super::message_button::MessageButton;
 use super::super::messages_in_flight::{MovingMessage, moving};
+use super::super::movement::use_time_of;
 use super::super::node_and_message_shapes::{cross, cut_mark, flag_shape, message_shape};
 use super::lane::Lane;
 use super::layout::Layout;
@@ -132,10 +133,10 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         lane, shows_all, ..
     } = *props;
     // A message that is lost on a cut link gets no cross, because the cut itself is drawn.
-    let mut messages = use_view(move |view| {
+    let mut messages = use_traffic(move |view, clock| {
         // The crosses of one sender would lie on top of each other, so only its latest loss has one.
         let is_superseded = |loss: &LostMessage| {
-            let mut others = view.frame.lost_messages.iter();
+            let mut others = clock.frame.lost_messages.iter();
             others.any(|other| {
                 other.packet.from == loss.packet.from
                     && other.sent > loss.sent
@@ -145,13 +146,14 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
         let lesson = view.throttled.lesson.as_ref();
         let is_at_pause = lesson.is_some_and(|lesson| lesson.arrived && !lesson.left);
-        moving(view, shows_all, |loss| {
+        moving(view, clock, shows_all, |loss| {
             is_at_pause || loss.reason == LossReason::Cut || is_superseded(loss)
         })
     });
     let paused = use_view(|view| !view.playing);
     messages.retain(|it| !it.is_waiting);
     messages.retain(|it| it.packet.from.index().max(it.packet.to.index()) < lane.rows);
+    let now = use_time_of(messages.iter().map(|it| it.passage).collect());
     let mut places = Vec::new();
     for message in &messages {
         // Messages that move pass each other, because dodging would make them jump.
@@ -159,7 +161,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         places.push(lane.place(
             message.packet.from,
             message.packet.to,
-            message.fraction(),
+            message.passage.part(now),
             taken,
         ));
     }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::{Size, set_style};
 use crate::model::MenuTarget;
-use crate::session::{use_store, use_view};
+use crate::session::{use_clock, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::geometry::Point;
@@ -56,12 +56,8 @@ pub(super) fn Token(props: &TokenProps) -> Html {
             view.throttled.frame.node(id)?,
         ))
     });
-    let (timer, side) = use_view(move |view| {
-        (
-            passed(view, id),
-            has_majority_on_its_side(&view.throttled.frame, id),
-        )
-    });
+    let timer = use_clock(move |view, clock| passed(view, clock, id));
+    let side = use_view(move |view| has_majority_on_its_side(&view.throttled.frame, id));
     let small = (0.82 * font).max(least);
     let radius = token_radius(cell, font).max(0.8 * least);
     let has_term = cell.height >= 2.2 * radius + small;

@@ -121,7 +121,7 @@ fn moment_of(store: &Store, event: u64) -> u64 {
     let view = store.view();
     let end = store.query(|session| session.events().end_of_step(event));
     match view.throttled.lesson {
-        Some(_) => end.min(view.frame.events),
+        Some(_) => end.min(store.clock().frame.events),
         None => end,
     }
 }

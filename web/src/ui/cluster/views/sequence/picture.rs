@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::model::{MenuTarget, PageView};
-use crate::session::{LessonView, View, use_store, use_view};
+use crate::session::{Clock, LessonView, View, use_clock, use_store};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::entry_texts::key_lengths;
 use crate::ui::cluster::views::display::DisplayKind;
@@ -65,17 +65,17 @@ struct Seen {
 }
 
 impl Seen {
-    fn of(view: &View, is_usable: bool) -> Self {
+    fn of(view: &View, clock: &Clock, is_usable: bool) -> Self {
         let run = &view.throttled;
         // A lesson or a lecturer may be about to ask what happens next.
         let looks_ahead =
             is_usable && !view.live && run.lesson.is_none() && view.page != PageView::Presenting;
         Self {
             now: Moment {
-                events: view.frame.events,
-                at: view.now,
+                events: clock.frame.events,
+                at: clock.now,
             },
-            newest: looks_ahead.then_some((run.recorded, view.end)),
+            newest: looks_ahead.then_some((run.recorded, clock.end)),
             run: (view.runs, run.branch),
             lesson: run.lesson.clone(),
             is_playing: view.playing,
@@ -94,10 +94,11 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
         is_usable,
         ..
     } = *props;
-    let seen = use_view(move |view| Seen::of(view, is_usable));
+    let seen = use_clock(move |view, clock| Seen::of(view, clock, is_usable));
     let store = use_store();
     let redraw = use_force_update();
     let view = store.view();
+    let clock = store.clock();
     let hands = use_mut_ref(Hands::default);
     let controls = use_memo(view.page, |_| Controls::new(&hands, &store, &redraw));
     let (chart, end) = store.query(|session| {
@@ -148,7 +149,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
         language: seen.language,
     });
     let under_way = store.query(|session| {
-        let frame = seen.newest.map_or(&view.frame, |_| session.run().frame());
+        let frame = seen.newest.map_or(&clock.frame, |_| session.run().frame());
         let place = (end.at, camera.end - origin);
         flying(&chart, &drawing, frame, place, view.reduced_motion)
     });

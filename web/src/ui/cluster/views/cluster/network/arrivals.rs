@@ -8,6 +8,7 @@ use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::ui::cluster::views::messages_in_flight::MovingMessage;
+use crate::ui::cluster::views::slots::Slot;
 
 use super::super::layout::Layout;
 use super::arrows::Traveller;
@@ -49,9 +50,14 @@ pub(in super::super) fn arrivals(
         travellers,
     }));
     let placed = Marks::new(&layout.measures, routes.are_crowded(layout)).place_messages(&traffic);
-    let arrows = placed
-        .iter()
-        .map(|arrow| message_drawing::arrow(arrow, font, None));
+    let arrows = placed.iter().map(|arrow| {
+        message_drawing::arrow(
+            Slot::Own(arrow.travellers[0].message.sent),
+            arrow,
+            font,
+            None,
+        )
+    });
     html! {
         <g class="arrivals" data-testid="arrivals" aria-hidden="true">
             <g>{ for wires.iter().zip(&routes.all).map(|(wire, route)| wire_drawing::line(wire, route)) }</g>
@@ -71,6 +77,7 @@ fn last_message(peer: &Peer, alone: &Frame, system: SystemKind) -> Option<Travel
     Some(Traveller {
         message: MovingMessage::arrived(sent, packet),
         label: Rc::new(Label::of(alone, system, &packet, Some(News::Other))),
+        part: 1.0,
         is_outward: false,
         has_arrived: true,
     })

@@ -21,6 +21,8 @@ pub(super) const FLAG_EM: f64 = 1.05;
 pub(super) struct Traveller {
     pub(super) message: MovingMessage,
     pub(super) label: Rc<Label>,
+    /// How far the message has come, from 0 to 1.
+    pub(super) part: f64,
     /// Whether the message goes from the hub to the peer.
     pub(super) is_outward: bool,
     /// Whether the message has just been delivered.
@@ -57,7 +59,7 @@ impl Arrow<'_> {
 
     /// How far the foremost message is from the left end of its way, from 0 to 1.
     pub(super) fn part_from_left(&self) -> f64 {
-        let part = self.travellers[0].message.fraction();
+        let part = self.travellers[0].part;
         if self.heads_right { part } else { 1.0 - part }
     }
 }
@@ -127,7 +129,7 @@ pub(super) fn arrows(
 /// The messages for which each arrow stands, the foremost first.
 fn groups(travellers: &[Traveller], detail: Detail) -> Vec<Vec<&Traveller>> {
     let mut ahead_first = Vec::from_iter(travellers);
-    ahead_first.sort_by(|one, other| other.message.fraction().total_cmp(&one.message.fraction()));
+    ahead_first.sort_by(|one, other| other.part.total_cmp(&one.part));
     let merges = detail >= Detail::Merged;
     let mut groups: Vec<Vec<&Traveller>> = Vec::new();
     for traveller in ahead_first {

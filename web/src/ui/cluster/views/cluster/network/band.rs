@@ -6,14 +6,17 @@ use glassraft_component::component;
 use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
-use crate::model::{LinkFault, MenuTarget};
-use crate::session::{View, use_view};
+use crate::model::MenuTarget;
+use crate::session::{Clock, View, use_traffic};
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::messages_in_flight::{MovingMessage, is_acknowledgement, moving};
+use crate::ui::cluster::views::movement::use_time_of;
+use crate::ui::cluster::views::slots::use_slots;
 
 use super::super::layout::Layout;
 use super::arrows::{Arrow, Traveller};
 use super::clients::Clients;
+use super::heartbeats::Heartbeats;
 use super::label_cache::use_labels;
 use super::message_drawing::{self, Controls};
 use super::queueing::Traffic;
@@ -38,7 +41,7 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
     let layout = &props.layout;
     let named = use_named();
     let (quiet, messages) = use_messages(layout, props.shows_all, named.hides_roles);
-    let arrived = use_view(arrived_reply);
+    let arrived = use_traffic(arrived_reply);
     let labelled = messages.iter().chain(&arrived);
     let ends = |message: &MovingMessage| pair(message.packet.from, message.packet.to);
     // The gossip and the pings of other systems would make wires flicker, so they only use those that are drawn anyway.
@@ -61,12 +64,12 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
             travellers[place].push(Traveller {
                 message: *message,
                 label,
+                part: 0.0,
                 is_outward,
                 has_arrived: Some(message) == arrived.as_ref(),
             });
         }
     }
-    let arrows = place_arrows(&wiring, &travellers);
     let controls = Controls {
         on_point: props.on_point.clone(),
         open_menu: props.open_menu.clone(),
@@ -77,29 +80,18 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
         .chain(&messages)
         .find(|message| Some(message.sent) == props.selected);
     let selected_wire = selected.and_then(|message| wiring.wire_of(&message.packet));
-    let busy_wires = travellers.iter().enumerate().filter_map(|(place, own)| {
+    let busy_wires = Vec::from_iter(travellers.iter().enumerate().filter_map(|(place, own)| {
         let is_selected = selected_wire.is_some_and(|(chosen, _)| chosen == place);
         busy_wire(&wiring, place, own, is_selected, layout)
-    });
-    let beats = quiet.iter().filter_map(|message| {
-        let (place, is_outward) = wiring.wire_of(&message.packet)?;
-        // The sign of a cut says more than the heartbeats that run into it.
-        if wiring.wires[place].fault(is_outward) == Some(LinkFault::Cut) && !message.is_notable() {
-            return None;
-        }
-        let route = &wiring.routes.all[place];
-        Some(message_drawing::quiet_message(
-            message, route, is_outward, font, &controls,
-        ))
-    });
+    }));
     html! {
         <g class="network">
             <Clients layout={Rc::clone(layout)} routes={Rc::clone(&wiring.routes)} />
             <Wires wiring={Rc::clone(&wiring)} reach={layout.measures.lane_pitch()} open_menu={&props.open_menu} />
             <g class="busy-wires">{ for busy_wires }</g>
-            <g class="heartbeats">{ for beats }</g>
+            <Heartbeats messages={quiet} wiring={Rc::clone(&wiring)} {font} controls={controls.clone()} />
             <Signs wiring={Rc::clone(&wiring)} {font} open_menu={&props.open_menu} />
-            <g class="messages">{ for arrows.iter().map(|arrow| message_drawing::arrow(arrow, font, Some(&controls))) }</g>
+            <Arrows {travellers} {wiring} {font} {controls} />
         </g>
     }
 }
@@ -127,6 +119,45 @@ fn busy_wire(
     })
 }
 
+#[derive(PartialEq, Properties)]
+struct ArrowsProps {
+    /// The messages of each wire, at its start.
+    travellers: Vec<Vec<Traveller>>,
+    wiring: Rc<Wiring>,
+    font: f64,
+    controls: Controls,
+}
+
+/// The messages with labels. They queue and merge, so the browser cannot move them by itself, and each frame places them again.
+#[component]
+fn Arrows(props: &ArrowsProps) -> Html {
+    let mut travellers = props.travellers.clone();
+    let now = use_time_of(
+        travellers
+            .iter()
+            .flatten()
+            .map(|it| it.message.passage)
+            .collect(),
+    );
+    for traveller in travellers.iter_mut().flatten() {
+        traveller.part = traveller.message.passage.part(now);
+    }
+    let arrows = place_arrows(&props.wiring, &travellers);
+    let slots = use_slots(
+        arrows
+            .iter()
+            .map(|arrow| arrow.travellers[0].message.sent)
+            .collect(),
+    );
+    // Yew would otherwise move elements within the page whenever one message passes another.
+    let mut slotted = Vec::from_iter(slots.into_iter().zip(&arrows));
+    slotted.sort_by_key(|(slot, _)| *slot);
+    let drawn = slotted.into_iter().map(|(slot, arrow)| {
+        message_drawing::arrow(slot, arrow, props.font, Some(&props.controls))
+    });
+    html! { <g class="messages">{ for drawn }</g> }
+}
+
 fn place_arrows<'a>(wiring: &'a Wiring, travellers: &'a [Vec<Traveller>]) -> Vec<Arrow<'a>> {
     let busy = travellers
         .iter()
@@ -137,10 +168,7 @@ fn place_arrows<'a>(wiring: &'a Wiring, travellers: &'a [Vec<Traveller>]) -> Vec
         sign: wiring.signs[place].as_ref(),
         travellers: own,
     }));
-    let mut arrows = wiring.marks.place_messages(&traffic);
-    // Yew would otherwise move elements within the page whenever one message passes another.
-    arrows.sort_by_key(|arrow| arrow.travellers[0].message.sent);
-    arrows
+    wiring.marks.place_messages(&traffic)
 }
 
 /// The quiet messages, which are plain heartbeats and those that do not matter now, and the messages that get a label.
@@ -151,9 +179,9 @@ fn use_messages(
     hides_roles: bool,
 ) -> (Vec<MovingMessage>, Vec<MovingMessage>) {
     let layout = Rc::clone(layout);
-    use_view(move |view| {
+    use_traffic(move |view, clock| {
         // The sides of a partition explain what is lost between them.
-        let all = moving(view, shows_all, |loss| {
+        let all = moving(view, clock, shows_all, |loss| {
             let Packet { from, to, .. } = loss.packet;
             loss.reason == LossReason::Cut && layout.cut_between(from.index(), to.index()).is_some()
         });
@@ -173,10 +201,11 @@ fn use_messages(
 }
 
 /// The acknowledgement or the vote that has arrived at the moment at which the run is paused.
-fn arrived_reply(view: &View) -> Option<MovingMessage> {
+fn arrived_reply(view: &View, clock: &Clock) -> Option<MovingMessage> {
     let packet = view.arrived()?.packet;
     let is_vote = packet.kind.is_vote() && packet.label == 0;
     // No message in flight has the number of an event that is yet to happen.
-    let sent = EventId(view.frame.events);
-    (is_vote || is_acknowledgement(view, &packet)).then(|| MovingMessage::arrived(sent, packet))
+    let sent = EventId(clock.frame.events);
+    (is_vote || is_acknowledgement(view, clock, &packet))
+        .then(|| MovingMessage::arrived(sent, packet))
 }

@@ -52,5 +52,5 @@ fn label(store: &Store, message: &MovingMessage) -> Label {
     {
         return Label::of_forwarded(&key, &asked);
     }
-    Label::of(&view.frame, system, &message.packet, message.news)
+    Label::of(&store.clock().frame, system, &message.packet, message.news)
 }

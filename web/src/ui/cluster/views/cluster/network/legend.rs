@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::model::MessageFlag;
 use crate::words::legend::Mark;
 
-use super::message_drawing::{Shape, arrowhead};
+use super::heartbeats::arrowhead;
+use super::message_drawing::Shape;
 use super::message_label::Look;
 
 pub(in super::super) fn marks_of_network() -> Vec<(Mark, Html)> {

@@ -1,24 +1,23 @@
 //! Draws a message as an arrow. A request is filled, and a reply is hollow.
 
 use glassraft_component::component;
-use glassraft_world::{EventId, MessageKind};
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag};
 use crate::session::use_view;
 use crate::texts::{flights, phrase};
 use crate::ui::cluster::views::message_button::MessageButton;
-use crate::ui::cluster::views::messages_in_flight::MovingMessage;
 use crate::ui::cluster::views::node_and_message_shapes::flag_sign;
+use crate::ui::cluster::views::slots::Slot;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::arrows::{Arrow, FLAG_EM, TIP_EM};
 use super::message_label::Look;
-use super::routing::{HEARTBEAT_REACH_PX, Route};
 
 /// The font size at which a heartbeat and the sign of a flag have a scale of 1.
-const UNSCALED_FONT_PX: f64 = 12.5;
+pub(super) const UNSCALED_FONT_PX: f64 = 12.5;
 
 /// What the user can do with messages.
 #[derive(Clone, PartialEq)]
@@ -91,7 +90,7 @@ impl Shape {
 }
 
 /// An arrow in its place. Only one whose message is not delivered yet takes clicks.
-pub(super) fn arrow(arrow: &Arrow<'_>, font: f64, controls: Option<&Controls>) -> Html {
+pub(super) fn arrow(slot: Slot, arrow: &Arrow<'_>, font: f64, controls: Option<&Controls>) -> Html {
     let foremost = arrow.travellers[0];
     let message = &foremost.message;
     let shape = Shape::of(arrow, font);
@@ -118,7 +117,7 @@ pub(super) fn arrow(arrow: &Arrow<'_>, font: f64, controls: Option<&Controls>) -
         }
     };
     let middle = arrow.area.middle();
-    html! { <g key={message.sent.0} transform={format!("translate({:.1} {:.1})", middle.x, middle.y)}>{ drawn }</g> }
+    html! { <g key={slot.key()} transform={format!("translate({:.1} {:.1})", middle.x, middle.y)}>{ drawn }</g> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -159,66 +158,4 @@ fn ArrowButton(props: &ArrowButtonProps) -> Html {
     let others = Vec::from_iter(merged.iter().map(|sent| sent.0.to_string()));
     let content = html! { <g data-merged={(!others.is_empty()).then(|| others.join(" "))}>{ shape.draw() }</g> };
     button.draw(name, class, is_paused, content)
-}
-
-/// The part of a wire at each end that a message without a label leaves to the arrowheads of those with one.
-const ASIDE_MARGIN: f64 = 0.3;
-
-/// A heartbeat, its reply or a message that does not matter now, as a small arrowhead that follows the whole wire. It passes beneath the
-/// other messages.
-pub(super) fn quiet_message(
-    message: &MovingMessage,
-    route: &Route,
-    is_outward: bool,
-    font: f64,
-    controls: &Controls,
-) -> Html {
-    let margin = if message.is_aside { ASIDE_MARGIN } else { 0.0 };
-    let part = margin + (1.0 - 2.0 * margin) * message.fraction();
-    let (point, angle) = route.at(if is_outward { part } else { 1.0 - part });
-    let heading = if is_outward { angle } else { angle + 180.0 };
-    let button = MessageButton::new(
-        message,
-        controls.on_point.clone(),
-        controls.open_menu.clone(),
-    );
-    html! {
-        <g key={message.sent.0} transform={format!("translate({:.1} {:.1}) rotate({heading:.0})", point.x, point.y)}>
-            <QuietButton {button} {font} />
-        </g>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct QuietButtonProps {
-    button: MessageButton,
-    font: f64,
-}
-
-#[component]
-fn QuietButton(props: &QuietButtonProps) -> Html {
-    let button = &props.button;
-    let (voice, is_paused) = use_view(|view| (view.voice, !view.playing));
-    let is_reply = button.packet.kind.is_response();
-    let look = match button.packet.kind {
-        _ if !button.is_notable => Look::Heartbeat,
-        kind if kind.is_vote() || kind == MessageKind::VoteRequest => Look::Vote,
-        _ => Look::Mixed,
-    };
-    let class = classes!("routine", look.class(), is_reply.then_some("reply"));
-    let content = html! {
-        <><circle class="reach" r={px(HEARTBEAT_REACH_PX)} />{ arrowhead(props.font / UNSCALED_FONT_PX) }</>
-    };
-    button.draw(
-        words::views::message_name(voice, &button.packet),
-        class,
-        is_paused,
-        content,
-    )
-}
-
-/// The shape of a heartbeat, which points to the right.
-pub(super) fn arrowhead(scale: f64) -> Html {
-    let size = 4.0 * scale;
-    html! { <path class="arrow-body" d={format!("M{size:.1} 0L{0:.1} {size:.1}V{0:.1}z", -size)} /> }
 }

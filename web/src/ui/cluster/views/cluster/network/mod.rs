@@ -7,7 +7,7 @@
 //! | where each wire runs | [`routing`], [`wiring`] |
 //! | what a message says | [`message_label`], [`label_cache`] |
 //! | where the messages of a wire stand, and when they merge | [`arrows`], [`queueing`] |
-//! | drawing | [`wire_drawing`], [`message_drawing`], [`clients`] |
+//! | drawing | [`wire_drawing`], [`message_drawing`], [`heartbeats`], [`clients`] |
 //!
 //! [`band`] takes these steps for the whole cluster, and [`arrivals()`] for one node's view.
 
@@ -15,6 +15,7 @@ mod arrivals;
 mod arrows;
 mod band;
 mod clients;
+mod heartbeats;
 mod label_cache;
 mod legend;
 mod message_drawing;

@@ -62,24 +62,6 @@ impl Route {
         points.extend(&self.points[self.points.len() - 2..]);
         points
     }
-
-    /// Where a heartbeat is at this part of the way from the hub, and the angle in degrees at which the wire runs there.
-    pub(super) fn at(&self, part: f64) -> (Point, f64) {
-        let length = |leg: &[Point]| (leg[1].x - leg[0].x).abs() + (leg[1].y - leg[0].y).abs();
-        let whole: f64 = self.points.windows(2).map(length).sum();
-        let mut left = HEARTBEAT_REACH_PX + part * (whole - 2.0 * HEARTBEAT_REACH_PX);
-        let mut found = (Point::default(), 0.0);
-        for leg in self.points.windows(2).filter(|leg| length(leg) > 0.0) {
-            let angle = (leg[1].y - leg[0].y).atan2(leg[1].x - leg[0].x);
-            let point = leg[0].toward(leg[1], (left / length(leg)).min(1.0));
-            found = (point, angle.to_degrees());
-            left -= length(leg);
-            if left <= 0.0 {
-                break;
-            }
-        }
-        found
-    }
 }
 
 /// The routes of all wires, in their order.

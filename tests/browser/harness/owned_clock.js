@@ -45,6 +45,24 @@ window.setTimeout = (call, delayMs = 0) => add(timers, { call, dueMs: frameStart
 window.setInterval = (call, periodMs = 0) => add(timers, { call, dueMs: frameStartMs + periodMs, periodMs });
 window.clearTimeout = window.clearInterval = id => timers.delete(id);
 
+// The app lets the browser move heartbeats, and says by its own clock when each movement starts. Such an animation follows that clock.
+const animationStarts = new Map();
+Object.defineProperty(Animation.prototype, 'startTime', {
+  ...Object.getOwnPropertyDescriptor(Animation.prototype, 'startTime'),
+  set(startMs) {
+    animationStarts.set(this, startMs);
+    this.pause();
+    this.currentTime = frameStartMs - startMs;
+  },
+});
+
+function moveAnimations() {
+  for (const [animation, startMs] of animationStarts) {
+    if (animation.playState === 'idle') animationStarts.delete(animation);
+    else animation.currentTime = frameStartMs - startMs;
+  }
+}
+
 // The clock stops while the browser reads or writes, so that a slow disk or network cannot run into the app's timeouts.
 let transfers = 0;
 
@@ -113,6 +131,7 @@ const clock = {
     for (const [id, draw] of [...frameRequests]) {
       if (frameRequests.delete(id)) await deliver(draw);
     }
+    moveAnimations();
     for (const embedded of embeddedClocks()) {
       if (embedded.wantsTime()) await embedded.tick();
     }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::model::{ManualPage, PageDialog, PageView, Screen, Tab};
 use crate::session::{
-    LessonView, SessionCommand, Store, View, use_class, use_lecture, use_store, use_view,
+    LessonView, Part, SessionCommand, Store, View, use_class, use_lecture, use_store, use_view,
 };
 use crate::ui::cluster::client::{self, Request};
 use crate::ui::cluster::legend::Explainer;
@@ -174,7 +174,8 @@ fn Page() -> Html {
             has_own_notices = true;
             html! {
                 <main class={classes!("whole", is_plain.then_some("plain-lesson"))}>
-                    <ViewsWithActions /><Playback /><Drawer /><Panel />
+                    <ViewsWithActions />
+                    <ContextProvider<Part> context={Part::Aside}><Playback /><Drawer /><Panel /></ContextProvider<Part>>
                 </main>
             }
         }

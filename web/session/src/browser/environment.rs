@@ -3,7 +3,7 @@
 use glassraft_share::link;
 use gloo::utils::{document, window};
 use js_sys::{Date, Object, Promise, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlDocument, HtmlElement, HtmlTextAreaElement};
 
@@ -17,8 +17,14 @@ pub fn now_ms() -> f64 {
     if !IN_BROWSER {
         return 0.0;
     }
-    let performance = window().performance();
-    performance.map_or(0.0, |performance| performance.now())
+    performance_now()
+}
+
+// Each frame reads the clock many times, and web-sys would first look up the window and its `performance`.
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    fn performance_now() -> f64;
 }
 
 /// Tells whether new work has blocked the app for long enough. Most work is done by then, so the app does not show it as running.

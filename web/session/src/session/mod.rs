@@ -68,8 +68,8 @@ pub use learn::task_progress::{EarlierAttempt, TaskView};
 pub use shared::video::{Shot, Video};
 pub use state::Session;
 pub use store::{
-    RunCopies, Store, load_language, take_wanted_language, use_branches, use_class, use_clock,
-    use_exam, use_lecture, use_store, use_traffic, use_view,
+    Part, RunCopies, Store, load_language, take_wanted_language, use_branches, use_class,
+    use_clock, use_exam, use_lecture, use_store, use_traffic, use_view,
 };
 pub use teach::class::{ClassCommand, ClassState};
 pub use teach::lecture::{LectureCommand, LectureState, PlanCommand, Turn};

@@ -14,8 +14,9 @@ use super::{Store, is_same, update_caption};
 /// The least time between two renewals of the throttled view, in ms.
 const THROTTLE_MS: f64 = 100.0;
 
-/// The same while simulated clients keep writing, which changes the logs faster than anybody can read them.
-const HURRIED_THROTTLE_MS: f64 = 250.0;
+/// The least number of frames between two renewals while simulated clients keep writing, which changes the logs faster than anybody
+/// can read them. That is a quarter of a second, and more on a slow device, whose frames are then left to the messages.
+const HURRIED_FRAMES: u32 = 15;
 
 /// Texts give times in tenths of a second, so a cluster at rest needs no new ones until this much time has passed, in µs.
 const TEXT_RESOLUTION_US: Micros = 100_000;
@@ -46,12 +47,11 @@ impl Store {
         let session = &mut *self.0.session.borrow_mut();
         let has_new_caption = update_caption(view, session);
         let is_hurried = session.player.playback.frame().workload.clients > 0;
-        let throttle_ms = if is_hurried {
-            HURRIED_THROTTLE_MS
+        let is_throttle_over = if is_hurried {
+            self.frames_since_renewal() >= HURRIED_FRAMES
         } else {
-            THROTTLE_MS
+            now_ms - self.0.throttled_at_ms.get() >= THROTTLE_MS
         };
-        let is_throttle_over = now_ms - self.0.throttled_at_ms.get() >= throttle_ms;
         let is_at_rest =
             is_idle && !session.player.playback.told().awaits_outcome && session.remote.is_none();
         if has_new_caption || is_throttle_over && !(is_at_rest && is_up_to_date(view, session)) {

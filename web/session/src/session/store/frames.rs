@@ -15,6 +15,7 @@ use crate::session::view::View;
 
 use super::Store;
 use super::changes::{Change, Renewal};
+use super::hooks::Part;
 
 /// The maximum real time that the run advances for one frame, in ms, however late the frame is.
 const MAX_PASSED_MS: f64 = 250.0;
@@ -33,7 +34,7 @@ const REST_MS: f64 = 1_000.0 / 30.0;
 const COARSE_MS: f64 = 100.0;
 
 /// If a command takes longer than this, in ms, drawing its result in the same frame would stall the page.
-const SLOW_COMMAND_MS: f64 = 30.0;
+const SLOW_COMMAND_MS: f64 = 12.0;
 
 /// The state of the loop. Dropping it stops the loop.
 #[derive(Default)]
@@ -46,8 +47,10 @@ pub(super) struct Frames {
     meter: PaceMeter,
     /// When the coarse time was last renewed.
     coarse_ms: f64,
-    /// Whether the components have yet to hear of the last command.
-    owes_view: bool,
+    /// The number of turns since the throttled view was renewed.
+    since_renewal: u32,
+    /// The components that have yet to hear of the last action. Each frame tells one part of them.
+    untold: Vec<Part>,
 }
 
 impl Store {
@@ -64,13 +67,13 @@ impl Store {
         }
     }
 
-    /// Tells the components of a command that began at this time. After a slow action in a run that plays, they draw in a frame of
-    /// their own. Other commands may move the focus to what they show, which therefore has to be drawn at once.
+    /// Tells the components of a command that began at this time. After a slow action in a run that plays, the picture and then the
+    /// panel draw in frames of their own. Other commands may move the focus to what they show, which therefore has to be drawn at once.
     pub(super) fn notify_of_command(&self, is_action: bool, started_ms: f64) {
         if is_action && self.view().playing && browser::now_ms() - started_ms > SLOW_COMMAND_MS {
-            self.0.frames.borrow_mut().owes_view = true;
+            self.0.frames.borrow_mut().untold = vec![Part::Aside, Part::Main];
         }
-        if !self.0.frames.borrow().owes_view {
+        if self.0.frames.borrow().untold.is_empty() {
             self.notify(Change::State);
         }
         self.schedule_frame();
@@ -79,7 +82,7 @@ impl Store {
     /// Stops the loop, and with it whatever the browser moves by itself.
     fn stop_frames(&self) {
         let stopped = self.0.frames.take();
-        if stopped.owes_view || self.clock().steady.is_some() {
+        if !stopped.untold.is_empty() || self.clock().steady.is_some() {
             self.set_clock(None, true);
             self.notify(Change::State);
         }
@@ -108,9 +111,9 @@ impl Store {
     fn on_frame(&self) {
         let now_ms = browser::now_ms();
         let last_ms = self.0.frames.borrow_mut().last_ms.replace(now_ms);
-        let owes_view = std::mem::take(&mut self.0.frames.borrow_mut().owes_view);
-        if owes_view {
-            self.notify(Change::State);
+        let untold = self.0.frames.borrow_mut().untold.pop();
+        if let Some(part) = untold {
+            self.notify_where(|listener| listener.part == part);
             return self.schedule_next_turn(false, now_ms);
         }
         let passed_ms = last_ms.map_or(0.0, |last| (now_ms - last).clamp(0.0, MAX_PASSED_MS));
@@ -134,6 +137,7 @@ impl Store {
         renewal = renewal.max(self.due_renewal(&view, is_idle, now_ms));
 
         let has_events = self.advance_clock(&view, is_idle, now_ms);
+        self.count_turn(renewal);
         match renewal {
             Renewal::Nothing if has_events => self.notify(Change::Traffic),
             Renewal::Nothing => self.notify(Change::Time),
@@ -143,6 +147,18 @@ impl Store {
             }
         }
         self.schedule_next_turn(is_idle, now_ms);
+    }
+
+    fn count_turn(&self, renewal: Renewal) {
+        let mut frames = self.0.frames.borrow_mut();
+        frames.since_renewal = match renewal {
+            Renewal::All => 0,
+            Renewal::State | Renewal::Nothing => frames.since_renewal.saturating_add(1),
+        };
+    }
+
+    pub(super) fn frames_since_renewal(&self) -> u32 {
+        self.0.frames.borrow().since_renewal
     }
 
     /// Sets the clock to the moment that playing has reached. Returns whether there were events on the way.

@@ -15,6 +15,15 @@ use crate::session::view::View;
 use super::changes::Change;
 use super::{Inner, Listener, Store};
 
+/// The part of the page to which the components within this context belong. After a slow action, each part draws in a frame of its own.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Part {
+    #[default]
+    Main,
+    /// What stands beside the picture, and may follow it by a frame.
+    Aside,
+}
+
 /// The store of the app.
 #[hook]
 pub fn use_store() -> Store {
@@ -108,6 +117,7 @@ type Condition = Box<dyn Fn(&Store) -> bool>;
 #[hook]
 fn use_update_when(interest: Change, is_outdated: Condition) {
     let store = use_store();
+    let part = use_context::<Part>().unwrap_or_default();
     let update = use_force_update();
     // The listener compares the store with the selection of the last rendering.
     let condition = use_mut_ref(|| None::<Condition>);
@@ -124,7 +134,7 @@ fn use_update_when(interest: Change, is_outdated: Condition) {
         };
         // The store may have changed since the first rendering.
         hear(&store);
-        let subscription = store.subscribe(interest, Rc::new(hear));
+        let subscription = store.subscribe(interest, part, Rc::new(hear));
         move || drop(subscription)
     });
 }
@@ -143,13 +153,15 @@ pub fn use_branches() -> (Rc<Vec<Branch>>, BranchId, Rc<BranchFindings>) {
 }
 
 impl Store {
-    fn subscribe(&self, interest: Change, hear: Rc<dyn Fn(&Self)>) -> Subscription {
+    fn subscribe(&self, interest: Change, part: Part, hear: Rc<dyn Fn(&Self)>) -> Subscription {
         let id = self.0.next_listener.get();
         self.0.next_listener.set(id + 1);
-        self.0
-            .listeners
-            .borrow_mut()
-            .push(Listener { id, interest, hear });
+        self.0.listeners.borrow_mut().push(Listener {
+            id,
+            interest,
+            part,
+            hear,
+        });
         Subscription {
             store: Rc::downgrade(&self.0),
             id,

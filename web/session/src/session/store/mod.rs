@@ -35,7 +35,8 @@ mod switching_runs;
 mod without_browser;
 
 pub use hooks::{
-    use_branches, use_class, use_clock, use_exam, use_lecture, use_store, use_traffic, use_view,
+    Part, use_branches, use_class, use_clock, use_exam, use_lecture, use_store, use_traffic,
+    use_view,
 };
 pub use language::{load_language, take_wanted_language};
 pub use run_copies::RunCopies;
@@ -76,6 +77,7 @@ struct Listener {
     id: u64,
     /// The least change that matters to the component.
     interest: Change,
+    part: Part,
     hear: Rc<dyn Fn(&Store)>,
 }
 
@@ -348,9 +350,13 @@ impl Store {
 
     /// Tells the components that are interested in a change.
     fn notify(&self, change: Change) {
+        self.notify_where(|listener| listener.interest <= change);
+    }
+
+    fn notify_where(&self, is_concerned: impl Fn(&Listener) -> bool) {
         // A listener may add or remove others.
         let listeners = self.0.listeners.borrow();
-        let interested = listeners.iter().filter(|it| it.interest <= change);
+        let interested = listeners.iter().filter(|listener| is_concerned(listener));
         let interested = Vec::from_iter(interested.cloned());
         drop(listeners);
         for listener in interested {

@@ -5,12 +5,13 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
+use glassraft_share::run_log::{self, Mark};
 use glassraft_share::{Scenario, scenario};
 use glassraft_tests::live_process::LiveProcess;
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use glassraft_tests::{Lab, put};
 
-use crate::page::{Page, with_page_at, with_real_time_at};
+use crate::page::{Page, with_empty_window, with_page_at, with_real_time_at};
 use crate::{pause, wait_until_event};
 
 /// Starts a cluster of three nodes.
@@ -92,6 +93,36 @@ fn a_large_saved_run_is_shown() -> Result<()> {
             page.click(&format!("node-{leader}"))?;
             page.wait_until_crashed(leader, false)
         })
+    });
+    let _left_behind = std::fs::remove_file(&file);
+    result
+}
+
+#[test]
+fn a_page_that_joins_late_shows_the_present_roles_and_catalogs_while_it_replays() -> Result<()> {
+    let mut lab = Lab::with_leader(3, 7);
+    let leader = lab.leader();
+    lab.succeed(leader, put("/shelf/4", "dune"));
+    let recording = lab.run.recording();
+    let mut lines = vec![run_log::first_line(&recording.setup, recording.seed)];
+    lines.extend(recording.actions.iter().map(run_log::action_line));
+    lines.push(run_log::mark_line(&Mark {
+        until: 3_600_000_000,
+        checkpoint: None,
+    }));
+    let file = std::env::temp_dir().join(format!("glassraft-late-{}.jsonl", std::process::id()));
+    std::fs::write(&file, lines.join("\n") + "\n")?;
+    let live = start_with(&["--record", file.to_str().context("the name is text")?])?;
+    let result = with_empty_window("late-join", |page| {
+        page.session().go(&live.watch)?;
+        for part in ["leader", "/shelf/4", "dune"] {
+            page.wait_for_text("overview", part)?;
+        }
+        ensure!(page.count("picture")? == 0);
+        page.check_accessibility()?;
+        page.wait_for_key("/shelf/4", &[1, 2, 3], 0)?;
+        ensure!(page.count("overview")? == 0);
+        Ok(())
     });
     let _left_behind = std::fs::remove_file(&file);
     result

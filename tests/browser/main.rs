@@ -61,6 +61,7 @@ mod practice;
 mod program;
 mod remote;
 mod restarts;
+mod resting;
 mod rows;
 mod rules;
 mod search;

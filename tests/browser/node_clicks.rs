@@ -309,6 +309,8 @@ fn an_exported_picture_has_no_hint_and_no_dots() -> Result<()> {
             text.contains("follower") && !text.contains("Click"),
             "{text}"
         );
+        // The client is drawn in the layer above the cards.
+        ensure!(text.contains("client"), "{text}");
         let rows_of_dots = format!("{file}.querySelectorAll('circle + circle + circle').length");
         ensure!(session.eval(&rows_of_dots)? == 0);
         Ok(())

@@ -17,7 +17,7 @@ use crate::arguments::{self, option, repeatable, subcommand, switch, value, valu
 use crate::built_in::Names;
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{End, Failure, Processes, ProgramCommand, ProgramPlayer, no_lesson};
+use crate::programs::{Failure, Processes, ProgramCommand, ProgramPlayer, no_lesson};
 use crate::status::Status;
 use crate::{input, lecture_file, list_option};
 
@@ -233,11 +233,11 @@ fn print_verdict(
             .or_else(|| Some(player.line_failure(error))),
     };
     let (what, lines) = match player.ended() {
-        Some(End { at, lines, .. }) => {
-            let seconds = *at as f64 / 1e6;
+        Some(end) => {
+            let seconds = end.at as f64 / 1e6;
             (
                 format!("A program exited unexpectedly after {seconds:.3} s:"),
-                lines.clone(),
+                end.last_lines(),
             )
         }
         None => (

@@ -35,7 +35,7 @@ use tempfile::TempDir;
 pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
 pub(crate) use command_line::{no_lesson, quoted, word};
 pub(crate) use failure::Failure;
-pub(crate) use player::{End, ProgramPlayer};
+pub(crate) use player::ProgramPlayer;
 pub(crate) use process::Processes;
 pub(crate) use trials::{RunReport, TRIES, Trials};
 

@@ -40,6 +40,13 @@ pub(crate) struct End {
     pub(super) has_answered_init: bool,
 }
 
+impl End {
+    /// The last lines of standard error, as they are shown.
+    pub(crate) fn last_lines(&self) -> Vec<String> {
+        with_nodes(&self.lines)
+    }
+}
+
 /// A lesson, its run, and the programs on the nodes.
 pub(crate) struct ProgramPlayer {
     pub(crate) player: LessonPlayer,
@@ -303,7 +310,7 @@ impl ProgramPlayer {
 }
 
 /// Puts the name of its node before each line of standard error.
-pub(super) fn with_nodes(lines: &[(NodeId, String)]) -> Vec<String> {
+fn with_nodes(lines: &[(NodeId, String)]) -> Vec<String> {
     lines
         .iter()
         .map(|(node, line)| format!("{node}: {line}"))

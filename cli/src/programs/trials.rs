@@ -17,7 +17,6 @@ use glassraft_world::SystemKind;
 use glassraft_world::promises::Verdict;
 
 use super::channel::ProgramCommand;
-use super::player::with_nodes;
 use super::{Failure, Processes, ProgramPlayer};
 
 /// How many clusters run at once by default. The programs mostly wait, so this may exceed the number of processors.
@@ -336,7 +335,7 @@ impl Broken {
         match player.ended() {
             Some(end) => Self {
                 what: "A program has ended".to_owned(),
-                evidence: with_nodes(&end.lines),
+                evidence: end.last_lines(),
                 at: end.at,
             },
             None => Self {

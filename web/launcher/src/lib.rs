@@ -4,7 +4,7 @@
 //! to `web/bundler/`.
 //!
 //! [`launch()`] is what `cargo run` does. It serves a waiting page while an [`App`] is built for its [`Purpose`], and an [`Observer`]
-//! passes the progress on to that page and to the terminal.
+//! passes the progress on to that page and to the terminal. The app opens as soon as its first screen can run.
 
 mod app;
 mod cargo_output;

@@ -76,11 +76,11 @@ impl Animation {
             easing: format!("steps({})", 2.0 * steps),
             fill: "both",
         };
-        let keyframes = serde_wasm_bindgen::to_value(&all).ok()?;
+        let all = serde_wasm_bindgen::to_value(&all).ok()?;
         let timing = serde_wasm_bindgen::to_value(&timing).ok()?;
         let running = element
             .unchecked_ref::<Animatable>()
-            .animate(&keyframes, &timing)
+            .animate(&all, &timing)
             .ok()?;
         running.set_start_time(first_step * STEP_MS);
         Some(Self(running))

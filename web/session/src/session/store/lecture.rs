@@ -56,7 +56,7 @@ impl Store {
         }
         let lesson = self.query(Session::lesson_view);
         self.change_lecture(|lecture| {
-            lecture.arrive(stop, lesson.as_ref(), view.runs, browser::epoch_ms())
+            lecture.arrive(stop, lesson.as_ref(), view.runs, browser::epoch_ms());
         });
         view.page = PageView::Presenting;
         Ok(())

@@ -182,7 +182,7 @@ impl Store {
                 || self.open_linked_exam(address, view);
         };
         self.change_exam(|exam| {
-            exam.cover_verdict(fragment.contains(COVERED) || view.page == PageView::Presenting)
+            exam.cover_verdict(fragment.contains(COVERED) || view.page == PageView::Presenting);
         });
         self.show_screen(screen, view);
         true

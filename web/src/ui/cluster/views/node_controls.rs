@@ -78,8 +78,8 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
 
 const DOTS_RADIUS_PX: f64 = 8.5;
 
-/// A smaller badge has no room for the button of its menu. A long press opens that, too.
-pub(super) const MENU_RADIUS_PX: f64 = 15.0;
+/// Beside a smaller badge, the button of its menu would take taps that are meant for a node. A long press opens the menu, too.
+pub(super) const MENU_RADIUS_PX: f64 = 12.5;
 
 pub(super) const UPPER_RIGHT: (f64, f64) = (1.0, -1.0);
 

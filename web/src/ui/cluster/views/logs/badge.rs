@@ -18,6 +18,9 @@ use super::super::timer_arc::{arc, passed};
 /// The strokes of the shapes are made for a node of this radius, so a badge is such a node, scaled.
 const DRAWN_RADIUS_PX: f64 = 24.0;
 
+/// In a smaller badge, the name takes more of the room.
+const SMALL_RADIUS_PX: f64 = 15.0;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct BadgeProps {
     pub(super) node: NodeId,
@@ -55,8 +58,9 @@ pub(super) fn Badge(props: &BadgeProps) -> Html {
         .into_iter()
         .chain(hint);
     let label = texts::series(said).text();
-    let font =
-        radius * if radius < MENU_RADIUS_PX { 1.25 } else { 1.02 } / text_em(&name).max(1.3) * 1.05;
+    let font = radius * if radius < SMALL_RADIUS_PX { 1.25 } else { 1.02 }
+        / text_em(&name).max(1.3)
+        * 1.05;
     html! {
         <g class={classes!("node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))}
             tabindex="0" role="button" aria-label={label}

@@ -244,10 +244,12 @@ fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
     split.map_or_else(|| Ok(vec![line.to_owned()]), |split| split(line))
 }
 
-/// Splits a program's output into lines. The error with which a program fails goes to standard error, so that no pipe swallows it.
+/// Splits a program's output into lines. The error with which a program fails, and a note about what the simulation lacks, go to
+/// standard error, so that no pipe swallows them.
 fn printed_lines(output: &Output, exit: Option<i32>) -> impl Iterator<Item = OutputLine> {
     let has_failed = exit.is_some_and(|status| status != 0);
-    let stream = if has_failed && output.outcome.is_none_or(Outcome::is_failure) {
+    let is_error = has_failed && output.outcome.is_none_or(Outcome::is_failure);
+    let stream = if is_error || output.meaning == Meaning::Unsimulated {
         StdStream::Stderr
     } else {
         StdStream::Stdout

@@ -363,6 +363,11 @@ fn a_pipe_takes_a_value_but_not_the_note_that_something_is_not_simulated() {
             "curl -s localhost:8500/v1/agent/self",
             "not simulated",
         ),
+        (
+            Consul,
+            "curl -s 'localhost:8500/v1/catalog/nodes?filter=a'",
+            "has no ?filter",
+        ),
         (Consul, value, "!\nglassraft: it"),
         (Redis, "redis-cli -n 2 GET k", "database 0 only"),
         (Redis, "redis-cli EVAL 'return 1' 0", "has no Lua"),

@@ -77,6 +77,8 @@ pub enum Meaning {
     PartialFailure,
     /// The program or its server does not know the command.
     UnknownCommand,
+    /// The simulation lacks what the real server would have done.
+    Unsimulated,
     /// A student's program does not support this type of request, or cannot read it.
     UnsupportedRequest,
     /// The reply of a student's program lacks what the request has asked for.

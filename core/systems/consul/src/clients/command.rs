@@ -78,6 +78,7 @@ impl Task for Command {
         };
         let is_unsimulated = result.as_ref().is_ok_and(Response::is_unsimulated);
         let meaning = match &result {
+            Ok(response) if response.is_about_simulation => Meaning::Unsimulated,
             Ok(response) if outcome == Outcome::Done => (self.meaning)(response),
             Ok(_) if outcome == Outcome::Unknown => Meaning::Doubt,
             _ => Meaning::Other,

@@ -17,6 +17,8 @@ pub(crate) struct Response {
     pub(crate) known_leader: Option<bool>,
     /// The header `X-Consul-LastContact`, in ms.
     pub(crate) last_contact_ms: u64,
+    /// Whether the body says what the simulation lacks, where a real agent would have answered.
+    pub(crate) is_about_simulation: bool,
 }
 
 /// An operation of a transaction that has failed.
@@ -45,7 +47,15 @@ impl Response {
         Self::new(500, problem)
     }
 
-    /// Whether the body says what the simulation lacks, which no option of a client may hide.
+    /// The refusal of something that only the simulation lacks.
+    pub(crate) fn about_simulation(status: u16, problem: String) -> Self {
+        Self {
+            is_about_simulation: true,
+            ..Self::new(status, problem)
+        }
+    }
+
+    /// Whether the simulation lacks the whole endpoint, which no option of a client may hide.
     pub(crate) fn is_unsimulated(&self) -> bool {
         self.status == 501
     }

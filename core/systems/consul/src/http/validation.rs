@@ -49,7 +49,7 @@ pub(crate) fn target(
     };
     if is_real {
         let method = format!("{:?}", request.method).to_uppercase();
-        return Err(Response::new(
+        return Err(Response::about_simulation(
             501,
             format!("glassraft: {method} {} is not simulated", request.path),
         ));
@@ -149,7 +149,7 @@ fn strict(typed: &Request, behaviour: Behaviour) -> Result<Request, Response> {
 }
 
 fn lacks(what: &str) -> Response {
-    Response::new(400, format!("the simulation has no {what}"))
+    Response::about_simulation(400, format!("the simulation has no {what}"))
 }
 
 /// A value with its fields spelled as in [`FIELDS`]. The depth of the recursion is limited, because the value was read as JSON.

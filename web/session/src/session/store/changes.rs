@@ -14,8 +14,8 @@ use super::{Store, is_same, update_caption};
 /// The least time between two renewals of the throttled view, in ms.
 const THROTTLE_MS: f64 = 100.0;
 
-/// The least number of frames between two renewals while simulated clients keep writing, which changes the logs faster than anybody
-/// can read them. That is a quarter of a second, and more on a slow device, whose frames are then left to the messages.
+/// The least number of frames between two renewals while simulated clients keep writing, which changes the logs faster than they
+/// can be read. That is a quarter of a second, and more on a slow device, whose frames are then left to the messages.
 const HURRIED_FRAMES: u32 = 15;
 
 /// Texts give times in tenths of a second, so a cluster at rest needs no new ones until this much time has passed, in µs.

@@ -119,7 +119,7 @@ impl Store {
         let passed_ms = last_ms.map_or(0.0, |last| (now_ms - last).clamp(0.0, MAX_PASSED_MS));
         let mut view = (*self.view()).clone();
         let mut renewal = self.advance(passed_ms, now_ms, &mut view);
-        // Nothing is explained that would be out of date before anybody has seen it.
+        // During a replay, only its progress is shown, so no event needs to be explained.
         if let Some(status) = self.query(Session::replay_status) {
             view.replay = Some(status);
             self.0.view.replace(Rc::new(view));

@@ -91,7 +91,7 @@ pub(super) fn moving(
     is_obvious: impl Fn(&LostMessage) -> bool,
 ) -> Vec<MovingMessage> {
     let heartbeats = shows_all || is_quiet(view, clock);
-    let flights = view
+    let flights = clock
         .frame
         .in_flight
         .by_age()

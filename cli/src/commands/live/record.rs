@@ -252,7 +252,10 @@ pub(super) fn resume(log: &PackedLog) -> anyhow::Result<Resumed> {
             let _taken = limits.check(action);
         }
         line.add_to(&mut follower);
-        follower.advance(&mut run, Micros::MAX, || false)?;
+        // Hours may lie between two lines, and the promises must be checked before the trace drops any events.
+        while !follower.advance(&mut run, Micros::MAX, || true)? {
+            console.observe(&run)?;
+        }
         console.observe(&run)?;
         // The log already contains these actions.
         drop(run.take_actions());

@@ -6,14 +6,14 @@ use crate::live::with_program;
 use crate::page::{Page, dist, with_kept_page, with_page_at};
 use crate::share::IS_KEPT;
 
-/// Whether the first figure asks for an animation frame while the page draws five.
+/// Whether the first figure changes while the page draws five frames.
 const MOVES: &str = "await (async figure => {
-    const request = figure.requestAnimationFrame;
-    let asks = false;
-    figure.requestAnimationFrame = draw => (asks = true, request(draw));
+    let changes = false;
+    const observer = new MutationObserver(() => changes = true);
+    observer.observe(figure.document, { subtree: true, attributes: true, childList: true });
     await testClock.pass(5);
-    figure.requestAnimationFrame = request;
-    return asks;
+    observer.disconnect();
+    return changes;
 })(frames[0])";
 
 /// Goes from the app to an address within its manual.

@@ -527,11 +527,14 @@ impl Page {
 
     /// Waits until a node has crashed, or is running.
     pub(crate) fn wait_until_crashed(&self, id: u64, crashed: bool) -> Result<()> {
-        let operator = if crashed { "===" } else { "!==" };
-        let role = format!("document.querySelector('[data-testid=\"node-{id}\"]').dataset.role");
+        let role = if crashed {
+            "[data-role=crashed]"
+        } else {
+            ":not([data-role=crashed])"
+        };
         self.wait_for(
             &format!("node {id} crashed: {crashed}"),
-            &format!("{role} {operator} 'crashed'"),
+            &format!("!!document.querySelector('[data-testid=node-{id}]{role}')"),
         )
         .map(drop)
     }

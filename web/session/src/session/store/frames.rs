@@ -68,9 +68,12 @@ impl Store {
     }
 
     /// Tells the components of a command that began at this time. After a slow action in a run that plays, the picture and then the
-    /// panel draw in frames of their own. Other commands may move the focus to what they show, which therefore has to be drawn at once.
+    /// panel draw in frames of their own. A notice appears together with its cause, and other commands may move the focus to what they
+    /// show, so these are drawn at once.
     pub(super) fn notify_of_command(&self, is_action: bool, started_ms: f64) {
-        if is_action && self.view().playing && browser::now_ms() - started_ms > SLOW_COMMAND_MS {
+        let view = self.view();
+        let is_slow = browser::now_ms() - started_ms > SLOW_COMMAND_MS;
+        if is_action && is_slow && view.playing && view.notice.is_none() {
             self.0.frames.borrow_mut().untold = vec![Part::Aside, Part::Main];
         }
         if self.0.frames.borrow().untold.is_empty() {

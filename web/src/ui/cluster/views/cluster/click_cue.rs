@@ -29,7 +29,9 @@ pub(super) fn ClickCue(props: &ClickCueProps) -> Html {
     let group = use_node_ref();
     let pointed = use_state_eq(|| None::<NodeId>);
     use_effect_with((group.clone(), pointed.setter()), |(group, point)| {
-        let picture = group.cast::<Element>().and_then(|own| own.parent_element());
+        let picture = group
+            .cast::<Element>()
+            .and_then(|own| own.closest(".picture").ok()?);
         let listeners = picture.map(|picture| listen(&picture, point));
         move || drop(listeners)
     });

@@ -33,8 +33,9 @@ const REST_MS: f64 = 1_000.0 / 30.0;
 /// for an event, so that one frame draws both.
 const COARSE_MS: f64 = 100.0;
 
-/// If a command takes longer than this, in ms, drawing its result in the same frame would stall the page.
-const SLOW_COMMAND_MS: f64 = 12.0;
+/// Drawing the result of a command takes about ten times as long as the command. If that takes longer than this, in ms, drawing all of
+/// it in one frame would stall the page.
+const SLOW_COMMAND_MS: f64 = 4.0;
 
 /// The state of the loop. Dropping it stops the loop.
 #[derive(Default)]

@@ -169,6 +169,21 @@ fn each_view_crashes_a_node_by_its_words_and_selects_it_by_its_dots_or_a_right_c
 }
 
 #[test]
+fn no_message_takes_a_tap_on_the_dots_in_logs() -> Result<()> {
+    let among_heartbeats = "#nodes=5&seed=9&at=196.1992693&picture=logs";
+    with_page("logs-dots", among_heartbeats, |page| {
+        page.leader_after(0)?;
+        resize(page, PHONE)?;
+        let hand = Hand::new(page, Pointer::Finger);
+        for node in 1..=5 {
+            hand.click(&format!("[data-testid=more-{node}]"))?;
+            close_menu_of_running_node(page, node)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
 fn a_finger_finds_the_dots_of_narrow_cards() -> Result<()> {
     with_page("narrow-dots", "", |page| {
         let hand = Hand::new(page, Pointer::Finger);

@@ -149,13 +149,14 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             { hatch() }
             { table::draw(&layout, &asked_about, &props.on_entry, &props.asking, &on_select, controls) }
             { network::faults(&layout) }
+            // The messages pass beneath the nodes, so that they take no tap that is meant for a node or its menu.
+            <Flights lane={layout.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}
+                open_menu={props.open_menu.clone()} />
             <g>{ for badges }</g>
             <ClientMarks {centers} {radius} font={heights.least} />
             <>{ majorities::draw(&layout) }</>
             { legend::draw(&layout) }
             { card::draw(&layout) }
-            <Flights lane={layout.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}
-                open_menu={props.open_menu.clone()} />
         </svg>
     }
 }

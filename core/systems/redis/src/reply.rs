@@ -8,6 +8,9 @@ use bytes::Bytes;
 /// How the protocol says that a server does not know a command. Its errors are only text, so a client has nothing else to go by.
 const UNKNOWN_COMMAND: &str = "ERR unknown command";
 
+/// How an error says that only the simulated server lacks something.
+const SIMULATION: &str = "the simulation";
+
 /// A reply, in the types of the protocol (RESP).
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
@@ -39,6 +42,9 @@ impl Reply {
         let meaning = match self {
             Self::Error(error) if error.starts_with(UNKNOWN_COMMAND) => {
                 return Output::unknown_command(text);
+            }
+            Self::Error(error) if error.contains(SIMULATION) => {
+                return Output::response(text, Outcome::Refused).with_meaning(Meaning::Unsimulated);
             }
             Self::Error(_) => return Output::response(text, Outcome::Refused),
             Self::Integer(number) => Meaning::Number(*number),

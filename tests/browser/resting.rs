@@ -101,8 +101,7 @@ fn a_link_to_a_late_moment_shows_its_progress_instead_of_a_new_cluster() -> Resu
         ensure!(page.count("picture")? == 0 && page.count("cancel")? == 1);
         page.check_accessibility()?;
         page.click("cancel")?;
-        page.wait_for("a new cluster", "location.hash.endsWith('.0')")?;
-        page.session().run("history.back()", &[])?;
+        page.click("back-to-run")?;
         page.wait_for("the replay again", &format!("{progress} >= 0"))?;
         page.leader_after(0)?;
         let time = page.attribute("timeline", "aria-valuenow")?;

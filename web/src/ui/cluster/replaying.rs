@@ -15,7 +15,8 @@ use crate::words;
 /// The most characters of a key or a value.
 const MAX_CHARS: usize = 24;
 
-/// The progress of the replay. A live cluster goes on meanwhile, so its present state is shown, too.
+/// The progress of the replay. A live cluster goes on meanwhile, so its present state is shown, too. Any other run is set aside
+/// when the user stops waiting for it, so that it is not lost.
 #[component]
 pub(crate) fn Replaying() -> Html {
     let store = use_store();
@@ -32,7 +33,7 @@ pub(crate) fn Replaying() -> Html {
             <progress aria-label={title} max={status.end.max(1).to_string()} value={status.at.to_string()} />
             if let Some(overview) = &status.overview { { table(overview, voice, system) } }
             if may_cancel {
-                <Button test_id="cancel" label={texts::playback::cancel()} onclick={store.on_click(SessionCommand::Cancel)} />
+                <Button test_id="cancel" label={texts::playback::cancel()} onclick={store.on_click(SessionCommand::StartFresh)} />
             }
         </main>
     }

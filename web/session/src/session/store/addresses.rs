@@ -11,8 +11,8 @@ use crate::storage::{Bookmark, Lifetime};
 
 use super::Store;
 use super::draft_note;
-use super::fragments::RunLink;
 use super::history_note::HistoryNote;
+use super::run_link::RunLink;
 
 impl Store {
     /// Writes what is shown to the address: the run, or the lesson. While it is paused, the link

@@ -194,13 +194,7 @@ impl Store {
             }
             SessionCommand::DismissResult => player().playback.wait_mut().dismiss(),
             SessionCommand::FinishCommands => player().playback.wait_mut().start_for_commands(),
-            SessionCommand::Cancel => {
-                // Only the address may know of the run that is being replayed.
-                if view.replay.is_some() && view.page != PageView::Embedded {
-                    self.0.address_bar.keep_in_history();
-                }
-                session().cancel();
-            }
+            SessionCommand::Cancel => session().cancel(),
 
             SessionCommand::RestartRun => self.start_run(&Rc::clone(&view.setup), view)?,
             SessionCommand::StartRun(start) => self.start_default_run(start, view)?,

@@ -1,22 +1,12 @@
 //! The fragment of the address that names each screen.
 
 use glassraft_practice::LessonForm;
-use glassraft_run::BranchId;
 
 use crate::model::{Screen, WayBack};
 use crate::session::exam::timing_fragment;
 use crate::session::view::View;
 
 use super::Store;
-
-/// The link to a run, with what tells whether it is still up to date.
-pub(super) struct RunLink {
-    pub(super) branch: BranchId,
-    pub(super) actions: usize,
-    pub(super) rewrites: u64,
-    /// The fragment of the link; `None` if the run has too many actions for one.
-    pub(super) fragment: Option<String>,
-}
 
 impl Store {
     /// The fragment of the screen, unless that of its run stands for it.

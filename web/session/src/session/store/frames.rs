@@ -4,18 +4,17 @@
 
 use std::rc::Rc;
 
-use gloo::render::{AnimationFrame, request_animation_frame};
+use gloo::render::request_animation_frame;
 use gloo::timers::callback::Timeout;
 
 use crate::browser;
 use crate::model::{Notice, Speed};
-use crate::session::clock::PaceMeter;
 use crate::session::state::Session;
 use crate::session::view::View;
 
 use super::Store;
-use super::changes::{Change, Renewal};
-use super::hooks::Part;
+use super::change::{Change, Part};
+use super::renewal::Renewal;
 
 /// The maximum real time that the run advances for one frame, in ms, however late the frame is.
 const MAX_PASSED_MS: f64 = 250.0;
@@ -37,23 +36,6 @@ const COARSE_MS: f64 = 100.0;
 /// it in one frame would stall the page.
 const SLOW_COMMAND_MS: f64 = 4.0;
 
-/// The state of the loop. Dropping it stops the loop.
-#[derive(Default)]
-pub(super) struct Frames {
-    /// The requested animation frame, and the timer that takes its place while the cluster is idle. Dropping either cancels it.
-    frame: Option<AnimationFrame>,
-    timer: Option<Timeout>,
-    /// The time of the last turn; `None` before the first.
-    last_ms: Option<f64>,
-    meter: PaceMeter,
-    /// When the coarse time was last renewed.
-    coarse_ms: f64,
-    /// The number of turns since the throttled view was renewed.
-    since_renewal: u32,
-    /// The components that have yet to hear of the last action. Each frame tells one part of them.
-    untold: Vec<Part>,
-}
-
 impl Store {
     /// Requests the next frame if anything moves, and stops the loop if not.
     pub(super) fn schedule_frame(&self) {
@@ -69,12 +51,13 @@ impl Store {
     }
 
     /// Tells the components of a command that began at this time. After a slow action in a run that plays, the picture and then the
-    /// panel draw in frames of their own. A notice appears together with its cause, and other commands may move the focus to what they
-    /// show, so these are drawn at once.
+    /// panel draw in frames of their own. Other commands may move the focus to what they show, which therefore has to be drawn at once.
     pub(super) fn notify_of_command(&self, is_action: bool, started_ms: f64) {
         let view = self.view();
         let is_slow = browser::now_ms() - started_ms > SLOW_COMMAND_MS;
-        if is_action && is_slow && view.playing && view.notice.is_none() {
+        // A notice or a lesson answers the action itself, so it must not lag behind the picture.
+        let may_panel_wait = view.notice.is_none() && view.throttled.lesson.is_none();
+        if is_action && is_slow && view.playing && may_panel_wait {
             self.0.frames.borrow_mut().untold = vec![Part::Aside, Part::Main];
         }
         if self.0.frames.borrow().untold.is_empty() {

@@ -12,17 +12,8 @@ use crate::session::teach::class::ClassState;
 use crate::session::teach::lecture::LectureState;
 use crate::session::view::View;
 
-use super::changes::Change;
+use super::change::{Change, Part};
 use super::{Inner, Listener, Store};
-
-/// The part of the page to which the components within this context belong. After a slow action, each part draws in a frame of its own.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Part {
-    #[default]
-    Main,
-    /// What stands beside the picture, and may follow it by a frame.
-    Aside,
-}
 
 /// The store of the app.
 #[hook]

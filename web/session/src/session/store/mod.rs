@@ -3,7 +3,7 @@
 mod address_bar;
 mod addresses;
 mod assignment;
-mod changes;
+mod change;
 mod class;
 mod commands;
 mod draft_note;
@@ -21,12 +21,15 @@ mod language;
 mod learning;
 mod lecture;
 mod live;
+mod loop_state;
 mod navigation;
 mod opening;
 mod owners;
 mod plan;
 mod progress;
+mod renewal;
 mod run_copies;
+mod run_link;
 mod saving;
 mod shelf;
 mod switching_runs;
@@ -34,9 +37,9 @@ mod switching_runs;
 #[cfg(not(target_family = "wasm"))]
 mod without_browser;
 
+pub use change::Part;
 pub use hooks::{
-    Part, use_branches, use_class, use_clock, use_exam, use_lecture, use_store, use_traffic,
-    use_view,
+    use_branches, use_class, use_clock, use_exam, use_lecture, use_store, use_traffic, use_view,
 };
 pub use language::{load_language, take_wanted_language};
 pub use run_copies::RunCopies;
@@ -59,16 +62,18 @@ use crate::texts::{self, Voice};
 use super::clock::{Clock, SteadyPace};
 use super::cluster::why_state::WhyState;
 use super::command::SessionCommand;
+use super::exam::ExamState;
 use super::state::Session;
+use super::teach::class::ClassState;
+use super::teach::lecture::LectureState;
 use super::throttled_view::{throttled_view, window_start};
 use super::view::{Projection, ThrottledView, View};
 use address_bar::AddressBar;
-use changes::Change;
-use fragments::RunLink;
-use frames::Frames;
+use change::Change;
 use history_note::HistoryNote;
 use initial_state::{Opened, initial_session, is_covered, recovered_own_run};
-use owners::Owners;
+use loop_state::LoopState;
+use run_link::RunLink;
 use shelf::{KeptRun, Shelf};
 
 /// A component's wish to hear of changes.
@@ -97,7 +102,7 @@ struct Inner {
     clock: RefCell<Rc<Clock>>,
     listeners: RefCell<Vec<Listener>>,
     next_listener: Cell<u64>,
-    frames: RefCell<Frames>,
+    frames: RefCell<LoopState>,
     /// When the throttled view was renewed.
     throttled_at_ms: Cell<f64>,
     address_bar: AddressBar,
@@ -111,7 +116,9 @@ struct Inner {
     page_listeners: RefCell<Vec<EventListener>>,
     /// The connection to the process that lets phones vote.
     class_connection: RefCell<Option<Connection>>,
-    owners: Owners,
+    lecture: RefCell<Rc<LectureState>>,
+    class: RefCell<Rc<ClassState>>,
+    exam: RefCell<Rc<ExamState>>,
     shelf: RefCell<Shelf>,
     /// The name under which `glassraft open` serves the backup that was opened last.
     served_file: RefCell<Option<String>>,
@@ -228,7 +235,9 @@ impl Store {
             autosave,
             page_listeners: RefCell::default(),
             class_connection: RefCell::default(),
-            owners: Owners::default(),
+            lecture: RefCell::default(),
+            class: RefCell::default(),
+            exam: RefCell::default(),
             shelf,
             served_file: RefCell::default(),
         }))

@@ -2,7 +2,6 @@
 //!
 //! Readers get a snapshot, so that none of them holds a borrow while it sends a command.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::session::exam::ExamState;
@@ -13,30 +12,23 @@ use crate::session::view::View;
 use super::Store;
 use super::plan::remember_plan;
 
-#[derive(Default)]
-pub(super) struct Owners {
-    lecture: RefCell<Rc<LectureState>>,
-    class: RefCell<Rc<ClassState>>,
-    exam: RefCell<Rc<ExamState>>,
-}
-
 impl Store {
     pub fn lecture(&self) -> Rc<LectureState> {
-        Rc::clone(&self.0.owners.lecture.borrow())
+        Rc::clone(&self.0.lecture.borrow())
     }
 
     pub fn class(&self) -> Rc<ClassState> {
-        Rc::clone(&self.0.owners.class.borrow())
+        Rc::clone(&self.0.class.borrow())
     }
 
     pub fn exam(&self) -> Rc<ExamState> {
-        Rc::clone(&self.0.owners.exam.borrow())
+        Rc::clone(&self.0.exam.borrow())
     }
 
     /// Changes the lecture, and keeps its plan for a reload.
     pub(super) fn change_lecture<T>(&self, change: impl FnOnce(&mut LectureState) -> T) -> T {
         let before = self.lecture();
-        let result = change(Rc::make_mut(&mut self.0.owners.lecture.borrow_mut()));
+        let result = change(Rc::make_mut(&mut self.0.lecture.borrow_mut()));
         let after = self.lecture();
         if after.plan() != before.plan() {
             remember_plan(after.plan());
@@ -45,11 +37,11 @@ impl Store {
     }
 
     pub(super) fn change_class<T>(&self, change: impl FnOnce(&mut ClassState) -> T) -> T {
-        change(Rc::make_mut(&mut self.0.owners.class.borrow_mut()))
+        change(Rc::make_mut(&mut self.0.class.borrow_mut()))
     }
 
     pub(super) fn change_exam<T>(&self, change: impl FnOnce(&mut ExamState) -> T) -> T {
-        change(Rc::make_mut(&mut self.0.owners.exam.borrow_mut()))
+        change(Rc::make_mut(&mut self.0.exam.borrow_mut()))
     }
 
     /// Tells a view what the lecture and the exam tools mean for it.

@@ -157,8 +157,9 @@ fn log(
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
-            <LogCell key={*row.indexes.end()} row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
-                {is_asked_about} {is_subject} {below_wires} least={props.layout.measures.least} on_entry={&props.on_entry} />
+            <LogCell key={*row.indexes.end()} row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest}
+                names_term={shared.names_terms} {is_asked_about} {is_subject} {below_wires} least={props.layout.measures.least}
+                on_entry={&props.on_entry} />
         }
     });
     html! {

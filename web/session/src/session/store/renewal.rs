@@ -1,4 +1,4 @@
-//! What has changed since the view was published, and so how much has to be renewed and who has to know.
+//! How much of the view has to be renewed after the run has played.
 
 use std::rc::Rc;
 
@@ -20,17 +20,6 @@ const HURRIED_FRAMES: u32 = 15;
 
 /// Texts give times in tenths of a second, so a cluster at rest needs no new ones until this much time has passed, in µs.
 const TEXT_RESOLUTION_US: Micros = 100_000;
-
-/// How much has changed. Each kind includes those before it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Change {
-    /// Only time has passed.
-    Time,
-    /// There were routine events, such as heartbeats.
-    Traffic,
-    /// There is a new view.
-    State,
-}
 
 /// How much of the view is renewed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -49,6 +49,7 @@ fn a_value_spreads_from_catalog_to_catalog() -> Result<()> {
             column.textContent.includes('dune')).length === 5";
         page.wait_for("a book at five nodes", books)?;
         page.click("step-write")?;
+        page.click("small-steps")?;
         let expected = ["0,0", "1,4", "2,3", "3,2", "4,1", "0,0"];
         let mut seen = vec![];
         for _ in 0..40 {

@@ -108,18 +108,18 @@ fn a_crash_in_a_paused_run_ends_the_notice_that_nothing_changes() -> Result<()> 
 }
 
 #[test]
-fn the_panel_and_a_key_go_to_the_next_phase() -> Result<()> {
+fn the_button_and_the_remote_take_the_same_steps() -> Result<()> {
     with_page("next-phase", "", |page| {
         let leader = page.leader_after(0)?.id;
         page.set_pace(2)?;
         pause(page)?;
         page.click(&format!("node-{leader}"))?;
-        page.click("next-phase")?;
+        page.click("step")?;
         page.wait_for_text("sentence", "heartbeats have stopped")?;
         page.click("present")?;
-        press(page, "j")?;
+        press(page, "PageDown")?;
         page.wait_for_text("sentence", "election timeout")?;
-        press(page, "j")?;
+        press(page, "PageDown")?;
         page.wait_for_text("sentence", "collects votes").map(drop)
     })
 }

@@ -72,7 +72,7 @@ fn the_panel_lists_a_deletion_and_the_node_that_missed_it_does_not_light_up() ->
         open_after(page, Setup::default(), lines, "")?;
         page.click("to-standing")?;
         page.wait_for_text("standing-cluster", "but cannot reach n3")?;
-        page.wait_for_text("catalogs", "missing")?;
+        page.wait_for_text("catalogs", "not yet")?;
         crate::asking::ask_about(page, 1, "x")?;
         page.click("ask-delete")?;
         page.click("skip-to-outcome")?;

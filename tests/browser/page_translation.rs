@@ -21,7 +21,7 @@ fn texts_of_a_failover(page: &Page, style: Option<&str>) -> Result<Vec<String>> 
     let crash = leader.id.to_string();
     let keys = [
         &[crash.as_str()][..],
-        &["ArrowRight"; STEPS],
+        &["Shift+ArrowRight"; STEPS],
         &[
             "y",
             "1",

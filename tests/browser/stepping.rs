@@ -16,9 +16,64 @@ fn step(page: &Page) -> Result<String> {
     Ok(page.text("sentence")?.unwrap_or_default())
 }
 
-/// From the first screen, one click and then only `→` shows a whole write, and the story leads back to its commit.
 #[test]
-fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
+fn eight_presses_show_a_write_and_one_click_why_it_survives_a_failover() -> Result<()> {
+    with_page("presses", "#nodes=5&seed=7&view=present", |page| {
+        page.wait_for_attribute("time-state", "data-state", "held")?;
+        press(page, "e")?;
+        page.wait_for_text("client-label", "dune")?;
+        let turn_until = |words: &str| -> Result<usize> {
+            let mut presses = 0;
+            loop {
+                let caption = page.text("sentence")?.unwrap_or_default();
+                if caption.contains(words) {
+                    return Ok(presses);
+                }
+                presses += 1;
+                press(page, "ArrowRight")?;
+                page.wait_for(
+                    "the next caption",
+                    &format!(
+                        "document.querySelector('.sentence').textContent !== {}",
+                        json!(caption)
+                    ),
+                )?;
+            }
+        };
+        let to_commit = turn_until("commits")?;
+        page.wait_for_text("client-label", "OK")?;
+        ensure!(to_commit + turn_until("catalogs are identical")? <= 8);
+        press(page, "l")?;
+        page.wait_for_text("sentence", "has crashed")?;
+        turn_until("survived")?;
+        page.click("why-survived")?;
+        page.wait_for_text("sentence", "any two majorities share a node")?;
+        page.wait_for_text("two-majorities", "elected by")?;
+        ensure!(
+            page.count("own-value")? == 0,
+            "the click has opened the form"
+        );
+        page.check_accessibility()
+    })
+}
+
+#[test]
+fn a_refusal_is_the_caption_until_the_lecturer_goes_on() -> Result<()> {
+    with_page("refusal", "#nodes=3&seed=7&view=present", |page| {
+        page.wait_for_attribute("time-state", "data-state", "held")?;
+        for key in ["f", "1", "2", "3", "w"] {
+            press(page, key)?;
+        }
+        page.wait_for_text("sentence", "No node is running")?;
+        ensure!(page.count("notice")? == 0);
+        press(page, "r")?;
+        page.wait_for_text("sentence", "restarts")
+    })
+}
+
+/// Message by message, `→` stops at each acknowledgement of a write, and the story leads back to its commit.
+#[test]
+fn small_steps_show_each_message_of_a_write() -> Result<()> {
     with_page("stepping", "", |page| {
         page.wait_for_text("questions", "What happens if")?;
         page.click("step-write")?;
@@ -27,6 +82,7 @@ fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
             page.count("arrival")? == 0,
             "the variables are shown unasked"
         );
+        page.click("small-steps")?;
         page.click("variables")?;
         let mut captions = String::new();
         let mut commit = None;

@@ -116,8 +116,13 @@ fn a_plain_write_has_five_phases_and_takes_at_most_15_s() {
             "{case}"
         );
         assert!(
-            seen.len() == 5
-                && case.matches("committed").count() == 1
+            seen.len() == 6
+                && seen[5].text.ends_with("All five catalogs are identical.")
+                && seen[..5]
+                    .iter()
+                    .filter(|it| it.text.contains("committed"))
+                    .count()
+                    == 1
                 && total_ms(&seen) <= 15_000.0,
             "{case}"
         );

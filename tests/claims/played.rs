@@ -191,7 +191,11 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     if let Some(told) = phase.filter(|it| {
         it.sentence.is_some() || !matches!(it.phase.content, Content::Stop | Content::Caption)
     }) {
-        let about = told.sentence.as_ref().and(told.phase.event);
+        let is_milestone = matches!(told.phase.content, Content::Milestone(..));
+        let about = match &told.stop {
+            Some(stop) if is_milestone => Some(EventId(stop.events.end - 1)),
+            _ => told.sentence.as_ref().and(told.phase.event),
+        };
         return check_text(
             store,
             &text,

@@ -109,9 +109,13 @@ fn write(store: &Store, key: &str, value: &str) {
     let leader = store.view().frame.leader().expect("there is one").node;
     store.type_still(leader, &format!("etcdctl put {key} {value} &"));
     store.skip_still();
-    assert_eq!(
-        caption(store),
-        format!("{key} = {value} is committed, because a majority has stored it.")
+    let said = caption(store);
+    let rest = said.strip_prefix(&format!(
+        "{key} = {value} is committed, because a majority has stored it."
+    ));
+    assert!(
+        rest.is_some_and(|more| more.is_empty() || more.contains("identical")),
+        "{said}"
     );
 }
 

@@ -223,7 +223,7 @@ fn among_overlapping_writes_the_panel_has_the_story_of_the_shown_step() {
             .count()
             == 2
         {
-            assert_eq!(insight.coming_in_story(), None, "{:?}", stop.events);
+            assert_eq!(insight.course_of_story(), None, "{:?}", stop.events);
         }
         told.insert(shown.start);
     }

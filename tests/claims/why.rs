@@ -156,10 +156,52 @@ fn no_answer_is_given_in_a_task_an_open_question_or_the_view_of_one_node() {
     let arranged = in_cluster_of(5, SystemKind::Etcd, "etcdctl put x 1");
     arranged.ask_still(WhatIf::BothSides);
     assert!(arranged.view().throttled.running_question.is_some());
-    assert!(!is_answered(&arranged, Question::Leader));
+    assert!(is_answered(&arranged, Question::Leader));
 
     let store = in_cluster_of(5, SystemKind::Etcd, STUCK);
     assert!(is_answered(&store, ENTRY));
     store.see_still(NodeId::new(2).unwrap());
     assert!(store.view().why.answer().is_none() && !is_answered(&store, ENTRY));
+}
+
+/// The lines that lead to a moment, and a part of one of its answers.
+#[rustfmt::skip]
+const DECIDING: &[(SystemKind, &str, &str)] = &[
+    (SystemKind::Etcd, "kill n3; transfer n3; put a", "was trying to hand over to n3"),
+    (SystemKind::Etcd, "kill n3; transfer n3; n2$ etcdctl put x 1 &; skip", "was trying to hand over to n3"),
+    (SystemKind::Etcd, "etcdctl get x --rev=99 &; skip", "a revision that the catalog has not reached yet"),
+    (SystemKind::Etcd, "etcdctl put x 1 --lease=abc &; skip", "the lease that it named"),
+    (SystemKind::Etcd, "cut n1 n5; skip; put a; skip; to n5 has not", "CheckQuorum"),
+];
+
+#[test]
+fn a_reason_names_the_check_that_has_decided() {
+    for (system, lines, part) in DECIDING {
+        let store = super::outcome_captions::after(*system, lines);
+        let answers = store.query(|session| questions(session.moment()));
+        let said = Vec::from_iter(
+            answers
+                .iter()
+                .map(|answer| words::why::caption(answer).text()),
+        );
+        assert!(
+            said.iter().any(|text| text.contains(part)),
+            "{lines}: {said:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_running_timer_is_explained_by_the_missing_heartbeats() {
+    let store = super::outcome_captions::after(SystemKind::Etcd, "kill n1");
+    store.press_still(true);
+    assert!(is_answered(
+        &store,
+        Question::Timer(NodeId::new(3).unwrap())
+    ));
+    let said = super::endings::caption(&store);
+    assert!(
+        said.contains("no heartbeat can restart it while n1 is down"),
+        "{said}"
+    );
 }

@@ -25,7 +25,10 @@ const MAX_BYTES: u64 = 1_300_000;
 
 /// The time between two frames in ms, and the maximum number of frames.
 const FRAME_MS: usize = 100;
-const MAX_FRAMES: usize = 300;
+const MAX_FRAMES: usize = 400;
+
+/// The number of frames from one press of the remote to the next.
+const FRAMES_PER_PRESS: usize = 20;
 
 const LIMIT: Duration = Duration::from_secs(90);
 
@@ -49,8 +52,6 @@ const CLOCK: &str = "{
         }
     };
 }";
-
-const HAS_OUTCOME: &str = "document.querySelector('.sentence').textContent.includes('survived')";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let mut builds = true;
@@ -109,7 +110,7 @@ fn record_animation(browser: &Browser) -> Result<()> {
         fs::remove_dir_all(&frames)?;
     }
     prepare_cluster(browser)?;
-    record_failover(&browser.session, &frames)?;
+    record_presses(&browser.session, &frames)?;
     encode(&frames, &file)?;
     let bytes = fs::metadata(&file)?.len();
     say(format_args!("saved {} ({bytes} bytes)", file.display()));
@@ -141,7 +142,7 @@ fn use_inter(session: &Session) -> Result<()> {
     before_each_page(session, choose)
 }
 
-/// Presents a quiet cluster with three books in its catalogs.
+/// Presents a quiet cluster with two books in its catalogs.
 fn prepare_cluster(browser: &Browser) -> Result<()> {
     let session = &browser.session;
     session.set_view(VIEWS[2])?;
@@ -158,7 +159,6 @@ fn prepare_cluster(browser: &Browser) -> Result<()> {
         "until leader",
         "etcdctl put /shelf/4 dune",
         "etcdctl put /shelf/5 emma",
-        "etcdctl put /shelf/6 solaris",
         "sleep 2",
     ]
     .iter()
@@ -193,18 +193,24 @@ fn press(session: &Session, keys: &[&str]) -> Result<()> {
     session.run(script, &[json!(keys)]).map(drop)
 }
 
-/// Saves the frames from shortly before the leader's crash until the outcome.
-fn record_failover(session: &Session, folder: &Path) -> Result<()> {
-    let crash = 1_500 / FRAME_MS;
+/// Saves the frames of a lecturer who steps through a write, and then through a failover up to its outcome.
+fn record_presses(session: &Session, folder: &Path) -> Result<()> {
+    let mut caption = String::new();
     for frame in 0..MAX_FRAMES {
-        if frame == crash {
-            press(session, &["l"])?;
+        if frame.is_multiple_of(FRAMES_PER_PRESS) {
+            let key = match frame {
+                0 => "e",
+                _ if caption.contains("survived") => return Ok(()),
+                _ if caption.contains("identical") => "l",
+                _ => "ArrowRight",
+            };
+            press(session, &[key])?;
         }
-        let has_outcome = session.eval(&format!("await tick({FRAME_MS}), {HAS_OUTCOME}"))?;
+        let shown = session.eval(&format!(
+            "await tick({FRAME_MS}), document.querySelector('.sentence').textContent"
+        ))?;
+        caption = serde_json::from_value(shown)?;
         session.screenshot(&folder.join(format!("{frame:03}.png")))?;
-        if has_outcome == true {
-            return Ok(());
-        }
     }
     bail!("the failover has not come to its outcome")
 }

@@ -22,5 +22,5 @@ pub mod stop;
 pub mod story;
 pub mod survival;
 
-pub use glassraft_reasons::quorum;
 use glassraft_reasons::redis;
+pub use glassraft_reasons::{quorum, split_vote};

@@ -82,6 +82,10 @@ pub enum Claim {
     /// The node is a candidate, or asks for pre-votes.
     NotElected(NodeId),
 
+    /// The node's election timer is running.
+    TimerRuns(NodeId),
+    /// The committed write of this key and value is in the log of a later leader.
+    Survived(Bytes, Bytes),
     /// The entry at this index is committed.
     Committed(u64),
     /// The entry at this index is not committed so far.
@@ -137,6 +141,12 @@ pub enum Aside {
 
     /// Raft's Leader Completeness Property holds for the entry.
     Permanent,
+    /// This voter had stored the entry, so it would have refused a candidate without it.
+    WouldHaveRefused(NodeId),
+    /// This leader is the only one of its voters that had helped to commit the entry.
+    HadItItself(NodeId),
+    /// This node will ask for votes or pre-votes when its timer expires.
+    StandsAtTimeout(NodeId),
     /// The entry was never committed, so no client was told that it had succeeded.
     NoPromise,
 
@@ -200,6 +210,7 @@ impl NodeReason {
             | P::Acknowledged
             | P::KnowsCommit
             | P::Applied(_)
+            | P::InBothMajorities
             | P::Answered => Mark::For,
             P::Obstructed(_)
             | P::VoteUnderWay
@@ -323,6 +334,8 @@ pub enum Part {
     /// The node has applied the entry at this index.
     Applied(u64),
 
+    /// The node has both acknowledged the entry and voted for the later leader.
+    InBothMajorities,
     /// The client's request waits at the node.
     HasRequest,
     /// The node has answered the client.

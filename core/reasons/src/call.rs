@@ -220,6 +220,11 @@ impl Call {
         }
     }
 
+    /// Whether the request has set off the message that was sent in an event.
+    pub(crate) fn has_sent(&self, moment: Moment<'_>, sent: EventId) -> bool {
+        moment.causes(sent).find_map(Self::begun_by) == Some(self.id)
+    }
+
     /// Whether an event was set off by the request of another client.
     fn is_of_another(&self, moment: Moment<'_>, event: EventId) -> bool {
         let origin = moment.causes(event).find_map(Self::begun_by);

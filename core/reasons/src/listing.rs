@@ -10,7 +10,7 @@ use glassraft_world::{EventId, EventKind, SystemKind};
 
 use crate::answer::{Answer, Claim, Status};
 use crate::call::Call;
-use crate::goals::{recently_deleted, why};
+use crate::goals::{about_survival, recently_deleted, why};
 use crate::leadership::working;
 use crate::question::{Moment, Question};
 
@@ -29,7 +29,8 @@ pub fn questions(moment: Moment<'_>) -> Vec<Answer> {
         index: entry.index,
         term: Some(entry.term),
     });
-    let mut asked = Vec::from_iter(about_value(moment));
+    let mut asked = Vec::from_iter(about_survival(moment));
+    asked.extend(about_value(moment));
     asked.extend(about_entries(moment));
     asked.push(Question::Leader);
     asked.extend(deleted);

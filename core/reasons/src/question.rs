@@ -14,6 +14,10 @@ pub enum Question {
     Vote(NodeId),
     /// Why an entry is committed, why not yet, or why it was deleted. Without a term, it is the entry of the most up-to-date log.
     Entry { index: u64, term: Option<u64> },
+    /// Why the election timer of a node is running out.
+    Timer(NodeId),
+    /// Why the write at this index of the working leader's log has survived the change of leader.
+    Survival(u64),
     /// Why the client that has sent a request in this event is waiting, or why it got its answer.
     Request(EventId),
     /// Why a node has its value of a key, or why it is behind.

@@ -60,6 +60,8 @@ pub enum Reason {
     OutdatedCandidate(NodeId, Vec<NodeId>),
     /// The candidate cannot win yet, because these voters have recently heard from a leader.
     LeaderStillTrusted(NodeId, Vec<NodeId>),
+    /// These voters are in contact with a leader, so they will ignore the candidate without looking at its log.
+    LeaderStillHeard(NodeId, Vec<NodeId>),
     /// The candidate's messages to these voters, or their votes, have been lost.
     VotesLost(NodeId, Vec<NodeId>),
     /// This node has already won the candidate's term.
@@ -98,6 +100,14 @@ pub enum Reason {
     NotAsked(NodeId),
     /// The voter granted its vote, but crashed before that was on its disk.
     VoteNotSynced,
+
+    // Why a timer runs.
+    /// No heartbeat has restarted the timer, because of this obstacle if one is known.
+    NoHeartbeat(Option<Obstacle>),
+
+    // Why a write has survived.
+    /// The majority that has committed the write and the one that has elected the leader share a node.
+    SharedNode(Majorities),
 
     // Why an entry is committed.
     /// This leader has learned that a quorum has stored the entry.
@@ -206,12 +216,47 @@ pub enum Reason {
     LocalRead(NodeId),
     /// This server of ZooKeeper had no leader when the request failed, and so served no clients.
     NotServing(NodeId),
-    /// The client has been told this error.
+    /// This leader was handing over to this other node, and dropped the write.
+    Handover(NodeId, NodeId),
+    /// etcd has refused the request for this cause.
+    Refused(ErrorCause),
+    /// The client has been told this error, whose cause is not known.
     Error(String),
     /// The request's entry at this index was committed only after the client had given up.
     CommittedTooLate(u64),
     /// The client gave up or was ended before a response came.
     GaveUp,
+}
+
+/// The two majorities because of which a write survives a change of leader. Their nodes are in ascending order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Majorities {
+    /// The nodes whose acknowledgements have committed the write.
+    pub stored: Vec<NodeId>,
+    /// The nodes whose votes have elected the later leader.
+    pub voters: Vec<NodeId>,
+    /// A node that is in both.
+    pub shared: NodeId,
+    pub leader: NodeId,
+}
+
+/// The cause of an error of etcd that a class is likely to meet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ErrorCause {
+    /// The catalog has not reached the requested revision.
+    FutureRevision,
+    /// The history of the requested revision has been compacted.
+    CompactedRevision,
+    /// The database has exceeded its quota.
+    NoSpace,
+    /// The request names a lease that does not exist.
+    NoLease,
+    /// The request names no key.
+    EmptyKey,
+    /// No role of the user allows the request.
+    NoPermission,
+    /// A membership change might leave the cluster without a majority.
+    EndangeredQuorum,
 }
 
 /// A reason that only Redis has. A node stands for its server or its sentinel.

@@ -90,7 +90,7 @@ fn check_value(
     let is_so = match (shown.as_str(), &own) {
         (_, None) if !node.has_catalog() => shown.is_empty(),
         ("none", None) => !has_class(element, "old"),
-        ("missing", None) => has_class(element, "old"),
+        ("not yet", None) => has_class(element, "old"),
         ("deleted", None) => was_deleted(rendered.run, frame, node, key),
         ("empty", Some(value)) if value.is_empty() => true,
         ("locked", Some(_)) => node.has_lock(key) == Some(true),
@@ -145,7 +145,7 @@ fn check_value(
     )?;
     let tags = texts(element, ".tag");
     ensure(
-        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != (is_old && shown != "missing"),
+        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != (is_old && shown != "not yet"),
         || format!("the tags of “{shown}” are {tags:?}"),
     )
 }

@@ -26,6 +26,19 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         }
         result.map_err(|error| format!("the client of {}: {error}", node.node))?;
     }
+    for label in rendered.read(".client-label") {
+        let said = texts(label, "text").concat();
+        let mut exchanges = rendered.frame.exchanges().iter();
+        let is_so = exchanges.any(|own| match own.told {
+            Told::Ok => said == "OK",
+            Told::Waiting if own.asked == Asked::Read => said.starts_with("get"),
+            Told::Waiting => {
+                check_request(&said, rendered, &rendered.frame.nodes[own.node.index()]).is_ok()
+            }
+            _ => false,
+        });
+        ensure(is_so, || format!("no client has sent or heard “{said}”"))?;
+    }
     for idle in rendered.read(".idle-client") {
         let name = texts(idle, "text").concat();
         let mut exchanges = rendered.frame.exchanges().iter();

@@ -145,8 +145,10 @@ fn check_copies(
     // A line can also break after the ellipsis within a shortened word.
     let whole = named.replace("… ", "…").replace("…(", "… (");
     let (name, term) = whole.rsplit_once(" (").unwrap_or((&whole, ""));
-    let is_named = !name.is_empty()
-        && (name == format!("#{index}") || names(name, entry) || is_key(name, entry));
+    let is_only_verdict = said == "committed" && title.is_empty();
+    let is_named = is_only_verdict
+        || !name.is_empty()
+            && (name == format!("#{index}") || names(name, entry) || is_key(name, entry));
     ensure(
         is_named && (term.is_empty() || term.ends_with(&format!(" {})", entry.term()))),
         || format!("“{named}” is not entry {index}"),

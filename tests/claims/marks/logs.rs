@@ -62,7 +62,12 @@ fn check_cell(
             return ensure(text(cell).is_empty(), || "a gap has a text".to_owned());
         }
         None if last == *row.end() => {
-            return ensure(["", "snapshot"].contains(&&*text(cell)), || {
+            let whole = [
+                format!("snapshot of 1 to {last}"),
+                format!("snapshot 1–{last}"),
+            ];
+            let is_whole = whole.contains(&text(cell)) && last + 1 == node.first_index;
+            return ensure(is_whole || ["", "snapshot"].contains(&&*text(cell)), || {
                 format!("a snapshot says “{said}”")
             });
         }
@@ -138,7 +143,11 @@ fn check_applied(
     };
     let is_so = match (inside(column, ".applied circle").first(), expected) {
         (Some(start), Some(place)) => {
-            let shape = inside(cells[place], "rect")[0];
+            let shape = cells[place..]
+                .iter()
+                .flat_map(|cell| inside(*cell, "rect"))
+                .next()
+                .unwrap();
             let below = number(*start, "cy") - number(shape, "y");
             let height = number(shape, "height");
             (-0.2..=1.2).contains(&(below / height))
@@ -266,6 +275,7 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
     can_send
         && !are_two_clusters
         && is_reached
+        && node.leader == Some(leader.node)
         && node.role().is_some()
         && Some(leader.term) >= term(node, index)
         && leader.node != node.node

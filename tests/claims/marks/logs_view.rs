@@ -155,7 +155,7 @@ fn check_fields(
             "configuration" => is_configuration(&shown, &node.configuration),
             "catalog" => match node.held(keys.next().ok_or("a value without a key")?.as_bytes()) {
                 None if !node.has_catalog() => shown.is_empty(),
-                None if shown == "missing" => rendered.frame.nodes.iter().any(|other| {
+                None if shown == "not yet" => rendered.frame.nodes.iter().any(|other| {
                     other.applied_index() >= node.applied_index() && other.node != node.node
                 }),
                 None => ["none", "deleted"].contains(&&*shown),

@@ -68,6 +68,15 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
                         == (MessageKind::VoteRequest, own.node, own.term)
                 })
         }),
+        ["term", own, "not", other] => (node.first_index..=node.last_index()).any(|index| {
+            let term = |of: &NodeFrame| of.term_at(index).map(|term| term.to_string());
+            term(node).as_deref() == own.strip_suffix(',')
+                && rendered
+                    .frame
+                    .nodes
+                    .iter()
+                    .any(|leader| term(leader).as_deref() == Some(other))
+        }),
         ["full", "disk"] => node.machine.disk_full,
         ["slow", "disk"] => node.machine.sync_latency.is_some(),
         ["fast", "clock"] => node.machine.clock_ppm > 0,

@@ -1,7 +1,7 @@
 //! Where the wires and their messages are drawn. Everything is read from the coordinates in the picture.
 
 use glassraft_base::NodeId;
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::story::{Course, Stage};
 use glassraft_run::{InFlightMessage, LinkOverride, News};
 use glassraft_world::{EventId, MessageKind, SystemKind};
 use scraper::ElementRef;
@@ -67,7 +67,20 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             |stop| stop.node() == packet.from,
         );
         let is_early = is_at_leader && rendered.frame.news(&packet) == Some(News::Commit);
+        // So may a copy that leaves at this very moment, while the step is about the client's request.
+        let has_just_left = rendered
+            .frame
+            .in_flight
+            .iter()
+            .any(|flight| flight.sent == id && flight.sent_at == view.now);
+        let stage = view
+            .throttled
+            .insight
+            .course_of_story()
+            .and_then(Course::present);
+        let follows_request = has_just_left && packet.entries > 0 && stage == Some(Stage::Request);
         if receiver.role().is_none()
+            || follows_request
             || packet.kind == MessageKind::VoteRequest && has_voted
             || is_early
         {

@@ -92,6 +92,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| heard(moment, args.node(0)).is_some(),
     },
     Claim {
+        says: &["clients/hears-members(node)"],
+        holds: |moment, args| matches!(heard(moment, args.node(0)), Some(Response::MemberList(_))),
+    },
+    Claim {
         says: &["clients/hears-success(node)"],
         holds: |moment, args| {
             let heard = heard(moment, args.node(0));

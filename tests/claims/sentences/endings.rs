@@ -46,6 +46,42 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["outcomes/retried(entry, count)"],
+        holds: |moment, args| {
+            moment.after.nodes.iter().any(|own| {
+                let open = own
+                    .newest_entries()
+                    .filter(|entry| entry.index() > moment.after.max_commit());
+                open.filter(|entry| is_entry(args.text(0), entry)).count() as u64 >= args.number(1)
+            })
+        },
+    },
+    Claim {
+        says: &["outcomes/campaigns(node)"],
+        holds: |moment, args| {
+            moment.has_role(args.node(0), Role::Candidate)
+                && leader(&moment.after)
+                    .is_some_and(|own| !talks(&moment.after, own.node, args.node(0)))
+        },
+    },
+    Claim {
+        says: &["outcomes/leads-without-vote(leader)"],
+        holds: |moment, args| {
+            let own = moment.node(args.node(0));
+            own.role() == Some(Role::Leader) && own.configuration.learners.contains(&own.node)
+        },
+    },
+    Claim {
+        says: &["outcomes/handover(leader, node)"],
+        holds: |moment, args| {
+            let ordered = Action::TransferLeader {
+                node: args.node(0),
+                to: args.node(1),
+            };
+            moment.earlier().any(|(_, event)| matches!(&event.kind, EventKind::Acted { action, .. } if **action == ordered))
+        },
+    },
+    Claim {
         says: &["outcomes/full-disk(leader)"],
         holds: |moment, args| {
             leads(moment, args.node(0)) && moment.node(args.node(0)).machine.disk_full

@@ -85,6 +85,48 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["phases/news(entry)"],
+        holds: |moment, args| {
+            let frame = &moment.after;
+            let mut flights = frame.in_flight.iter().map(|flight| flight.packet);
+            flights.any(|packet| {
+                let [sender, receiver] = [packet.from, packet.to].map(|node| moment.node(node));
+                named_entry(args.text(0), sender, receiver.commit + 1..=sender.commit).is_some()
+            }) && frame
+                .exchanges()
+                .iter()
+                .any(|exchange| exchange.told == Told::Ok)
+        },
+    },
+    Claim {
+        says: &["phases/conflict(index, node, term, leader, other)"],
+        holds: |moment, args| {
+            let index = args.number(0);
+            let term_of = |place| moment.node(args.node(place)).term_at(index);
+            term_of(1) == Some(args.number(2))
+                && term_of(3) == Some(args.number(4))
+                && term_of(1) != term_of(3)
+                && in_flight(moment, MessageKind::Append, args.node(3))
+                    .any(|packet| packet.to == args.node(1) && moment.after.carries(&packet, index))
+        },
+    },
+    Claim {
+        says: &["phases/snapshot(leader, node)"],
+        holds: |moment, args| {
+            moment.node(args.node(0)).first_index > 1
+                && in_flight(moment, MessageKind::Snapshot, args.node(0))
+                    .any(|packet| packet.to == args.node(1))
+        },
+    },
+    Claim {
+        says: &["phases/two-leaders(old, new)"],
+        holds: |moment, args| {
+            moment.has_role(args.node(0), Role::Leader)
+                && !can_win(&moment.after, moment.node(args.node(0)))
+                && leader(&moment.after).is_some_and(|own| own.node == args.node(1))
+        },
+    },
+    Claim {
         says: &["phases/no-heartbeats()"],
         holds: |moment, _| leader(&moment.after).is_none(),
     },

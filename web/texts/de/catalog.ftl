@@ -12,9 +12,6 @@ differing = { $keys }; die Unterschiede betreffen { $differing }
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys }; alle Knoten stimmen überein
 
-# missing = missing
-missing = fehlt
-
 # enlarge = Enlarge
 enlarge = Vergrößern
 
@@ -41,3 +38,6 @@ help = Präsentation: Kataloge vergrößern / blättern
 #    *[other] { $keys } keys
 # }
 keys = { $keys } Schlüssel
+
+# not-yet = not yet
+not-yet = noch nicht

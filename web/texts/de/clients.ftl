@@ -108,3 +108,6 @@ moves-lease = Der Client wechselt zu { $node }, um seine Lease dort zu verlänge
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = Der Client bei { $node } erhält nicht rechtzeitig eine Antwort.
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = Der Client bei { $node } erhält die Liste der Mitglieder.

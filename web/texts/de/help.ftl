@@ -22,9 +22,6 @@ step-forward = anhalten, ein Schritt vor
 # step-back = pause and step back
 step-back = anhalten, ein Schritt zurück
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = Vortrag: ein einzelner Schritt statt einer Phase
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = zum Start / zum neuesten Moment
 
@@ -120,3 +117,6 @@ node-keys = Enter lässt diesen Knoten abstürzen oder neu starten, ↓ liest od
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } von { $all }
+
+# small-steps = step message by message
+small-steps = Nachricht für Nachricht weitergehen

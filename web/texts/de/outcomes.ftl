@@ -210,3 +210,15 @@ wins = Auf { $earlier } folgt { $later } und gewinnt, weil die Anfrage den Leade
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = Der Cluster hat { $committed } der letzten { $count } Writes committet und { $acknowledged } bestätigt.
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = Der Client hat { $entry } { $count }-mal gesendet, daher gibt es ebenso viele Einträge, von denen keiner committet ist.
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node } erreicht den Leader nicht und beginnt daher immer neue Wahlen in immer höheren Terms.
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader } ist jetzt ein Learner ohne Stimme, aber das raft-Crate lässt ihn Leader bleiben.
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader } wollte gerade an { $node } übergeben, und währenddessen verwirft ein Leader alle Writes.

@@ -60,3 +60,15 @@ stands-in-vain = { $node } erreicht keine Mehrheit und beginnt daher immer neue 
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Jeder weitere Schreibzugriff beginnt, sobald der letzte gelungen ist, und verläuft ebenso.
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = Der Client hat sein OK, während die Nachricht, dass { $entry } committet ist, noch zu den Followern unterwegs ist.
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = Die Logs widersprechen sich bei Index { $index }: { $node } hat einen Eintrag aus Term { $term }, aber { $leader } sendet einen aus Term { $other }.
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader } hat Einträge verworfen, die { $node } braucht, und sendet deshalb einen Snapshot.
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = Es gibt zwei Leader, { $old } und { $new }, aber nur { $new } erreicht eine Mehrheit und kann committen.

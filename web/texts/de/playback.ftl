@@ -31,14 +31,14 @@ branch = Zweig
 # step-by = Step size
 step-by = Schrittweite
 
-# change = by change
-change = je Änderung
+# change = message by message
+change = Nachricht für Nachricht
 
 # event = by event
 event = je Ereignis
 
-# message = by message
-message = je Nachricht
+# message = by sending and receipt
+message = je Senden und Empfangen
 
 # role = by role
 role = je Rolle
@@ -190,5 +190,5 @@ no-return-early = Er ist noch nicht committet.
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Das gilt bei allen Abstürzen und verlorenen Nachrichten, solange die Platten behalten, was sie gespeichert haben.
 
-# next-phase = Go to the next phase
-next-phase = Zur nächsten Phase
+# phase = by phase
+phase = je Phase

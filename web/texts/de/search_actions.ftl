@@ -61,8 +61,8 @@ write-about = Ein Client schreibt einen neuen Wert unter einen Schlüssel.
 # step-through = Step through a write
 step-through = Schrittweise schreiben
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = Verfolge einen Write mit den Pfeiltasten, Nachricht für Nachricht.
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = Einen Write mit den Pfeiltasten Schritt für Schritt verfolgen.
 
 # play = Play or pause
 play = Abspielen oder anhalten

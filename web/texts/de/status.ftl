@@ -42,3 +42,6 @@ slow-clock = Uhr zu langsam
 
 # clock = clock
 clock = Uhr
+
+# conflicts = term { $term }, not { $other }
+conflicts = Term { $term }, nicht { $other }

@@ -330,3 +330,21 @@ drop-heals = Loslassen, um die Partition zu beenden.
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = In dieser Aufgabe dürfen keine Verbindungen getrennt werden.
+
+# committed-by = committed by
+committed-by = committet von
+
+# elected-by = elected by
+elected-by = gewählt von
+
+# has-write = ✓ has { $value }
+has-write = ✓ hat { $value }
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ Stimme für { $leader }
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = Snapshot von 1 bis { $index }
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = Snapshot 1–{ $index }

@@ -4,7 +4,6 @@ some-keys = { $shown } of { $total } keys shown
 out-of-sight = more keys under Enlarge
 differing = { $keys }; the nodes differ on { $differing }
 agreeing = { $keys }; all nodes agree
-missing = missing
 enlarge = Enlarge
 shrink = Shrink
 filter = Filter by prefix
@@ -16,3 +15,4 @@ keys = { $keys ->
     [one] 1 key
    *[other] { $keys } keys
 }
+not-yet = not yet

@@ -57,3 +57,4 @@ moves-request = The client moves to { $node } and sends its request there.
 moves-watch = The client moves to { $node }, where its watch continues.
 moves-lease = The client moves to { $node } to renew its lease there.
 no-answer = The client at { $node } gets no answer in time.
+hears-members = The client at { $node } receives the list of members.

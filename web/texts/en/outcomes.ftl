@@ -89,3 +89,7 @@ all-committed = { CAPITAL($entries) } are committed, because a majority has stor
 wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
 recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 client-waits = A client is still waiting for its answer.
+retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.

@@ -22,3 +22,7 @@ collects-majority = { $candidate } collects votes. It needs a majority, { SPELL(
 retries = No candidate has won, so the elections go on in ever higher terms.
 stands-in-vain = { $node } cannot reach a majority, so it keeps starting elections in ever higher terms.
 series = Each further write begins as soon as the last has succeeded, and takes the same course.
+news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.

@@ -15,9 +15,9 @@ routine = Show routine messages
 
 # What a step goes to
 step-by = Step size
-change = by change
+change = message by message
 event = by event
-message = by message
+message = by sending and receipt
 role = by role
 commit = by commit
 request = by request
@@ -83,4 +83,4 @@ no-return-of = The point of no return for entry { $index }
 no-return-reason = From this step on, entry { $index } from term { $term } is certain to survive, because no node that lacks it can win a future election.
 no-return-early = It is not committed yet.
 no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
-next-phase = Go to the next phase
+phase = by phase

@@ -15,3 +15,4 @@ slow = slow
 fast-clock = fast clock
 slow-clock = slow clock
 clock = clock
+conflicts = term { $term }, not { $other }

@@ -12,9 +12,6 @@ differing = { $keys }; los nodos difieren en { $differing }
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys }; todos los nodos coinciden
 
-# missing = missing
-missing = falta
-
 # enlarge = Enlarge
 enlarge = Ampliar
 
@@ -44,3 +41,6 @@ keys = { $keys ->
     [one] 1 clave
    *[other] { $keys } claves
 }
+
+# not-yet = not yet
+not-yet = aún no

@@ -108,3 +108,6 @@ moves-lease = El cliente pasa a { $node } para renovar allí su lease.
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = El cliente de { $node } no recibe respuesta a tiempo.
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = El cliente de { $node } recibe la lista de miembros.

@@ -22,9 +22,6 @@ step-forward = pausar y avanzar un paso
 # step-back = pause and step back
 step-back = pausar y retroceder un paso
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = al presentar: dar un solo paso en vez de una fase
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = ir al inicio / al último momento
 
@@ -120,3 +117,6 @@ node-keys = Enter tumba o reinicia este nodo, ↓ lee o escribe en él y Mayús+
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } de { $all }
+
+# small-steps = step message by message
+small-steps = avanzar mensaje a mensaje

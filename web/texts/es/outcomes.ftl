@@ -210,3 +210,15 @@ wins = { CAPITAL($later) } prevalece sobre { $earlier }, porque llegó después 
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = El clúster ha confirmado { $committed } de las últimas { $count } escrituras, y ha respondido OK a { $acknowledged }.
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = El cliente ha enviado { $entry } { $count } veces, así que hay otras tantas entradas, y ninguna está confirmada.
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node } no llega al líder, así que sigue iniciando elecciones en mandatos cada vez más altos.
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader } es ahora un aprendiz sin voto, pero el crate raft le deja seguir como líder.
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader } intentaba ceder el liderazgo a { $node }, y mientras tanto un líder descarta toda escritura.

@@ -60,3 +60,15 @@ stands-in-vain = { $node } no llega a una mayoría, así que sigue iniciando ele
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Cada escritura siguiente empieza en cuanto la anterior tiene éxito, y sigue el mismo curso.
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = El cliente ya tiene su OK, mientras la noticia de que se ha confirmado { $entry } aún viaja hacia los seguidores.
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = Los logs discrepan en el índice { $index }: { $node } tiene una entrada del mandato { $term }, pero { $leader } envía una del mandato { $other }.
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader } ha descartado entradas que { $node } necesita, así que envía un snapshot en su lugar.
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = Hay dos líderes, { $old } y { $new }, pero solo { $new } llega a una mayoría y puede confirmar.

@@ -31,14 +31,14 @@ branch = Rama
 # step-by = Step size
 step-by = Tamaño del paso
 
-# change = by change
-change = por cambio
+# change = message by message
+change = mensaje a mensaje
 
 # event = by event
 event = por evento
 
-# message = by message
-message = por mensaje
+# message = by sending and receipt
+message = por envío y recepción
 
 # role = by role
 role = por rol
@@ -190,5 +190,5 @@ no-return-early = Aún no está confirmada.
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Esto se cumple aunque caigan nodos o se pierdan mensajes, siempre que los discos conserven lo sincronizado.
 
-# next-phase = Go to the next phase
-next-phase = Ir a la fase siguiente
+# phase = by phase
+phase = por fase

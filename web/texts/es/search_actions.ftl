@@ -61,8 +61,8 @@ write-about = Un cliente escribe un valor nuevo en una clave.
 # step-through = Step through a write
 step-through = Escribir paso a paso
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = Sigue una escritura con las flechas, mensaje a mensaje.
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = Sigue una escritura con las flechas, paso a paso.
 
 # play = Play or pause
 play = Reproducir o pausar

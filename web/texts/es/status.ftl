@@ -42,3 +42,6 @@ slow-clock = reloj lento
 
 # clock = clock
 clock = reloj
+
+# conflicts = term { $term }, not { $other }
+conflicts = mandato { $term }, no { $other }

@@ -333,3 +333,21 @@ drop-heals = Suelta para reparar la red.
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = Esta tarea no permite cortar enlaces.
+
+# committed-by = committed by
+committed-by = confirmada por
+
+# elected-by = elected by
+elected-by = elegido por
+
+# has-write = ✓ has { $value }
+has-write = ✓ tiene { $value }
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ voto a { $leader }
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = snapshot de 1 a { $index }
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = snapshot 1–{ $index }

@@ -12,9 +12,6 @@ differing = { $keys } ; les nœuds diffèrent sur { $differing }
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys } ; tous les nœuds concordent
 
-# missing = missing
-missing = absente
-
 # enlarge = Enlarge
 enlarge = Agrandir
 
@@ -44,3 +41,6 @@ keys = { $keys ->
     [one] { $keys } clé
    *[other] { $keys } clés
 }
+
+# not-yet = not yet
+not-yet = pas encore

@@ -108,3 +108,6 @@ moves-lease = Le client passe à { $node } pour y renouveler son bail.
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = Le client de { $node } ne reçoit pas de réponse à temps.
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = Le client de { $node } reçoit la liste des membres.

@@ -22,9 +22,6 @@ step-forward = mettre en pause et avancer d’un pas
 # step-back = pause and step back
 step-back = mettre en pause et reculer d’un pas
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = projection : avancer d’un seul pas au lieu d’une phase
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = aller au début / au moment le plus récent
 
@@ -120,3 +117,6 @@ node-keys = Entrée met ce nœud en panne ou le redémarre, ↓ permet d’y lir
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } sur { $all }
+
+# small-steps = step message by message
+small-steps = avancer message par message

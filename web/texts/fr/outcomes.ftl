@@ -210,3 +210,15 @@ wins = { CAPITAL($later) } l’emporte sur { $earlier }, car sa requête a attei
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = Le cluster a validé { $committed } des { $count } dernières écritures, et en a acquitté { $acknowledged }.
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = Le client a envoyé { $entry } { $count } fois, d’où autant d’entrées, dont aucune n’est validée.
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node } ne joint pas le leader et lance donc des élections pour des mandats toujours plus élevés.
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader } est maintenant un apprenant sans vote, mais le crate raft le laisse rester leader.
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader } tentait de passer la main à { $node }, et un leader rejette toute écriture pendant ce temps.

@@ -60,3 +60,15 @@ stands-in-vain = { $node } ne joint pas de majorité et lance donc des élection
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Chaque écriture suivante commence dès que la précédente a réussi, et suit le même chemin.
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = Le client a son OK, alors que la nouvelle de la validation de { $entry } est encore en route vers les suiveurs.
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = Les journaux divergent à l’index { $index } : { $node } a une entrée du mandat { $term }, mais { $leader } en envoie une du mandat { $other }.
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader } a supprimé des entrées dont { $node } a besoin, et envoie donc un snapshot à la place.
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = Il y a deux leaders, { $old } et { $new }, mais seul { $new } joint une majorité et peut valider.

@@ -31,14 +31,14 @@ branch = Branche
 # step-by = Step size
 step-by = Taille du pas
 
-# change = by change
-change = par changement
+# change = message by message
+change = message par message
 
 # event = by event
 event = par événement
 
-# message = by message
-message = par message
+# message = by sending and receipt
+message = par envoi et réception
 
 # role = by role
 role = par rôle
@@ -190,5 +190,5 @@ no-return-early = Elle n’est pas encore validée.
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Cela vaut malgré toute panne ou perte de messages, tant que les disques gardent ce qu’ils ont synchronisé.
 
-# next-phase = Go to the next phase
-next-phase = Passer à la phase suivante
+# phase = by phase
+phase = par phase

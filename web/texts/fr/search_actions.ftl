@@ -61,8 +61,8 @@ write-about = Un client écrit une nouvelle valeur sous une clé.
 # step-through = Step through a write
 step-through = Écrire pas à pas
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = Suivez une écriture avec les flèches, message par message.
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = Suivre une écriture avec les flèches, pas à pas.
 
 # play = Play or pause
 play = Lire ou mettre en pause

@@ -42,3 +42,6 @@ slow-clock = horloge lente
 
 # clock = clock
 clock = horloge
+
+# conflicts = term { $term }, not { $other }
+conflicts = mandat { $term }, pas { $other }

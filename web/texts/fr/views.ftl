@@ -336,3 +336,21 @@ drop-heals = Relâchez pour rétablir le réseau.
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = Cet exercice ne permet pas de couper des liens.
+
+# committed-by = committed by
+committed-by = validée par
+
+# elected-by = elected by
+elected-by = élu par
+
+# has-write = ✓ has { $value }
+has-write = ✓ a { $value }
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ vote pour { $leader }
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = snapshot de 1 à { $index }
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = snapshot 1–{ $index }

@@ -12,9 +12,6 @@ differing = { $keys }、ノード間の相違は{ $differing }
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys }、全ノードで一致
 
-# missing = missing
-missing = 欠落
-
 # enlarge = Enlarge
 enlarge = 拡大
 
@@ -41,3 +38,6 @@ help = 発表中：カタログを拡大 / スクロール
 #    *[other] { $keys } keys
 # }
 keys = { $keys }キー
+
+# not-yet = not yet
+not-yet = 未反映

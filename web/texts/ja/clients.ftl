@@ -105,3 +105,6 @@ moves-lease = クライアントは{ $node }に移り、そこでリースを更
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = { $node }のクライアントは時間内に応答を得られません。
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = { $node }のクライアントがメンバーの一覧を受け取ります。

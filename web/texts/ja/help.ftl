@@ -22,9 +22,6 @@ step-forward = 一時停止して1つ進む
 # step-back = pause and step back
 step-back = 一時停止して1つ戻る
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = 発表中：フェーズではなく1ステップずつ進む
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = 最初へ／最新の時点へ
 
@@ -120,3 +117,6 @@ node-keys = Enterでこのノードをクラッシュまたは再起動、↓で
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } / { $all }
+
+# small-steps = step message by message
+small-steps = メッセージを1つずつ進める

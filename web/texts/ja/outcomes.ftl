@@ -210,3 +210,15 @@ wins = 後からリーダーに届いたので、{ $earlier }ではなく{ $late
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = 直近{ $count }件の書き込みのうち、コミット済みは{ $committed }件、成功を返したのは{ $acknowledged }件です。
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = クライアントが{ $entry }を{ $count }回送ったので、同じ数のエントリがありますが、どれもコミットされていません。
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node }はリーダーと通信できないので、任期を上げながら選挙を繰り返します。
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader }は投票権のないラーナーになりましたが、raftクレートではリーダーを続けます。
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader }は{ $node }にリーダーを譲ろうとしていました。その間、リーダーは書き込みを破棄します。

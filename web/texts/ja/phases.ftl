@@ -57,3 +57,15 @@ stands-in-vain = { $node }は過半数と通信できないので、任期を上
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = 続く書き込みは、前の書き込みが成功するとすぐに始まり、同じ道をたどります。
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = クライアントはOKを受け取りましたが、{ $entry }がコミットされたという知らせは、まだフォロワーに向かっている途中です。
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = インデックス{ $index }でログが食い違っています。{ $node }のエントリは任期{ $term }のものですが、{ $leader }は任期{ $other }のエントリを送っています。
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader }は{ $node }に必要なエントリを破棄済みなので、代わりにスナップショットを送ります。
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = リーダーは{ $old }と{ $new }の2つですが、過半数と通信してコミットできるのは{ $new }だけです。

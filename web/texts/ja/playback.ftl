@@ -31,14 +31,14 @@ branch = 分岐
 # step-by = Step size
 step-by = ステップの単位
 
-# change = by change
-change = 変化ごと
+# change = message by message
+change = メッセージを1つずつ
 
 # event = by event
 event = イベントごと
 
-# message = by message
-message = メッセージごと
+# message = by sending and receipt
+message = 送信と受信ごと
 
 # role = by role
 role = 役割ごと
@@ -190,5 +190,5 @@ no-return-early = まだコミットはされていません。
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = ディスクが同期済みの内容を保つ限り、どのノードがクラッシュしても、どのメッセージが失われても成り立ちます。
 
-# next-phase = Go to the next phase
-next-phase = 次の段階へ進む
+# phase = by phase
+phase = 段階ごと

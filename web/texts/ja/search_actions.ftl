@@ -61,8 +61,8 @@ write-about = クライアントがキーに新しい値を書き込みます。
 # step-through = Step through a write
 step-through = 書き込みを順に追う
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = 矢印キーで書き込みをメッセージごとに追います。
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = 矢印キーで1件の書き込みを1ステップずつ追います。
 
 # play = Play or pause
 play = 再生／一時停止

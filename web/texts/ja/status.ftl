@@ -42,3 +42,6 @@ slow-clock = 時計が遅い
 
 # clock = clock
 clock = 時計
+
+# conflicts = term { $term }, not { $other }
+conflicts = 任期{ $other }ではなく{ $term }

@@ -309,3 +309,21 @@ drop-heals = ドロップすると分断が解消します。
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = この課題ではリンクを切断できません。
+
+# committed-by = committed by
+committed-by = コミットしたノード
+
+# elected-by = elected by
+elected-by = 選出したノード
+
+# has-write = ✓ has { $value }
+has-write = ✓ { $value }あり
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ { $leader }に投票
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = 1〜{ $index }のスナップショット
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = スナップショット1–{ $index }

@@ -12,9 +12,6 @@ differing = { $keys }; os nós diferem em { $differing }
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys }; todos os nós concordam
 
-# missing = missing
-missing = falta
-
 # enlarge = Enlarge
 enlarge = Ampliar
 
@@ -44,3 +41,6 @@ keys = { $keys ->
     [one] { $keys } chave
    *[other] { $keys } chaves
 }
+
+# not-yet = not yet
+not-yet = ainda não

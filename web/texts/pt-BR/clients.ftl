@@ -108,3 +108,6 @@ moves-lease = O cliente passa para { $node } para renovar seu lease ali.
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = O cliente em { $node } não recebe resposta a tempo.
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = O cliente em { $node } recebe a lista de membros.

@@ -22,9 +22,6 @@ step-forward = pausar e avançar um passo
 # step-back = pause and step back
 step-back = pausar e voltar um passo
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = apresentação: dar um só passo em vez de uma fase
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = ir ao início / ao último momento
 
@@ -120,3 +117,6 @@ node-keys = Enter derruba ou reinicia este nó, ↓ lê ou escreve nele e Shift+
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } de { $all }
+
+# small-steps = step message by message
+small-steps = avançar mensagem a mensagem

@@ -210,3 +210,15 @@ wins = { CAPITAL($later) } prevalece sobre { $earlier }, pois chegou depois ao l
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = O cluster efetivou { $committed } das últimas { $count } escritas, e respondeu OK a { $acknowledged }.
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = O cliente enviou { $entry } { $count } vezes, por isso há outras tantas entradas, e nenhuma foi efetivada.
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node } não alcança o líder, então continua iniciando eleições em mandatos cada vez mais altos.
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader } agora é um aprendiz sem voto, mas o crate raft deixa que continue como líder.
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader } tentava passar a liderança a { $node }, e nesse meio-tempo um líder descarta toda escrita.

@@ -60,3 +60,15 @@ stands-in-vain = { $node } não alcança uma maioria, então continua iniciando 
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = Cada nova escrita começa assim que a anterior dá certo, e segue o mesmo caminho.
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = O cliente já tem seu OK, enquanto a notícia do commit de { $entry } ainda está a caminho dos seguidores.
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = Os logs divergem no índice { $index }: { $node } tem uma entrada do mandato { $term }, mas { $leader } envia uma do mandato { $other }.
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader } descartou entradas de que { $node } precisa, então envia um snapshot no lugar delas.
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = Há dois líderes, { $old } e { $new }, mas só { $new } alcança uma maioria e pode efetivar.

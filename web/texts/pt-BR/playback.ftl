@@ -31,14 +31,14 @@ branch = Ramo
 # step-by = Step size
 step-by = Tamanho do passo
 
-# change = by change
-change = por mudança
+# change = message by message
+change = mensagem a mensagem
 
 # event = by event
 event = por evento
 
-# message = by message
-message = por mensagem
+# message = by sending and receipt
+message = por envio e recebimento
 
 # role = by role
 role = por papel
@@ -190,5 +190,5 @@ no-return-early = Ela ainda não foi efetivada.
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Isso vale mesmo que nós caiam ou mensagens se percam, desde que os discos mantenham o que sincronizaram.
 
-# next-phase = Go to the next phase
-next-phase = Ir para a próxima fase
+# phase = by phase
+phase = por fase

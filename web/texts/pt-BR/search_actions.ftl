@@ -61,8 +61,8 @@ write-about = Um cliente escreve um novo valor em uma chave.
 # step-through = Step through a write
 step-through = Escrever passo a passo
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = Acompanhe uma escrita com as setas, mensagem por mensagem.
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = Acompanhe uma escrita com as setas, passo a passo.
 
 # play = Play or pause
 play = Reproduzir ou pausar

@@ -42,3 +42,6 @@ slow-clock = relógio lento
 
 # clock = clock
 clock = relógio
+
+# conflicts = term { $term }, not { $other }
+conflicts = mandato { $term }, não { $other }

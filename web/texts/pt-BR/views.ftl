@@ -333,3 +333,21 @@ drop-heals = Solte para religar a rede.
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = Esta tarefa não permite cortar enlaces.
+
+# committed-by = committed by
+committed-by = efetivada por
+
+# elected-by = elected by
+elected-by = eleito por
+
+# has-write = ✓ has { $value }
+has-write = ✓ tem { $value }
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ voto em { $leader }
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = snapshot de 1 a { $index }
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = snapshot 1–{ $index }

@@ -12,9 +12,6 @@ differing = { $keys }；节点间有 { $differing }不一致
 # agreeing = { $keys }; all nodes agree
 agreeing = { $keys }；所有节点一致
 
-# missing = missing
-missing = 缺失
-
 # enlarge = Enlarge
 enlarge = 放大
 
@@ -41,3 +38,6 @@ help = 演示时：放大目录 / 滚动
 #    *[other] { $keys } keys
 # }
 keys = { $keys } 个键
+
+# not-yet = not yet
+not-yet = 尚未

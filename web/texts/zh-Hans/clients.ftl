@@ -105,3 +105,6 @@ moves-lease = 客户端转到 { $node }，在那里续约。
 
 # no-answer = The client at { $node } gets no answer in time.
 no-answer = { $node } 的客户端没有及时得到答复。
+
+# hears-members = The client at { $node } receives the list of members.
+hears-members = { $node } 上的客户端收到了成员列表。

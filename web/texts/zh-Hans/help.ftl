@@ -22,9 +22,6 @@ step-forward = 暂停并前进一步
 # step-back = pause and step back
 step-back = 暂停并后退一步
 
-# single-steps = presenting: take a single step instead of a phase
-single-steps = 演示时：按单步而不是按阶段移动
-
 # go-to-ends = jump to the start / the latest moment
 go-to-ends = 跳到开头 / 最新时刻
 
@@ -120,3 +117,6 @@ node-keys = 按 Enter 使此节点崩溃或重启，按 ↓ 在此读写，按 S
 
 # tour-place = { $place } of { $all }
 tour-place = { $place } / { $all }
+
+# small-steps = step message by message
+small-steps = 逐条消息单步执行

@@ -210,3 +210,15 @@ wins = { $later } 较晚到达领导者，因此取代了 { $earlier }。
 
 # recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 recent-writes = 最近 { $count } 次写入中，集群提交了 { $committed } 次，确认了 { $acknowledged } 次。
+
+# retried = The client has sent { $entry } { SPELL($count) } times, so it has that many entries, none of which is committed.
+retried = 客户端把 { $entry } 发送了 { $count } 次，因此有同样多的条目，但都未提交。
+
+# campaigns = { $node } cannot reach the leader, so it keeps starting elections in ever higher terms.
+campaigns = { $node } 联系不到领导者，于是在越来越高的任期中不断发起选举。
+
+# leads-without-vote = { $leader } is now a learner without a vote, but the raft crate lets it go on leading.
+leads-without-vote = { $leader } 现在是没有投票权的学习者，但 raft crate 仍让它继续担任领导者。
+
+# handover = { $leader } was trying to hand over to { $node }, and a leader drops all writes meanwhile.
+handover = { $leader } 正在把领导权移交给 { $node }，其间领导者会丢弃所有写入。

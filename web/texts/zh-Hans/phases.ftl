@@ -57,3 +57,15 @@ stands-in-vain = { $node } 联系不到多数派，于是在越来越高的任�
 
 # series = Each further write begins as soon as the last has succeeded, and takes the same course.
 series = 之后的每次写入都在上一次成功后立即开始，过程相同。
+
+# news = The client has its OK, while the news that { $entry } is committed is still on its way to the followers.
+news = 客户端已收到 OK，而 { $entry } 已提交的消息还在发往跟随者的路上。
+
+# conflict = The logs conflict at index { $index }: { $node } has an entry from term { $term }, but { $leader } sends one from term { $other }.
+conflict = 日志在索引 { $index } 处冲突：{ $node } 的条目来自任期 { $term }，而 { $leader } 发来的条目来自任期 { $other }。
+
+# snapshot = { $leader } has discarded entries that { $node } needs, so it sends a snapshot instead.
+snapshot = { $leader } 已丢弃 { $node } 需要的条目，因此改为发送快照。
+
+# two-leaders = There are two leaders, { $old } and { $new }, but only { $new } reaches a majority and can commit.
+two-leaders = 现在有 { $old } 和 { $new } 两个领导者，但只有 { $new } 能联系到多数派并提交。

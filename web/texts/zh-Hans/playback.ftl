@@ -31,14 +31,14 @@ branch = 分支
 # step-by = Step size
 step-by = 步长
 
-# change = by change
-change = 按变化
+# change = message by message
+change = 逐条消息
 
 # event = by event
 event = 按事件
 
-# message = by message
-message = 按消息
+# message = by sending and receipt
+message = 按发送和接收
 
 # role = by role
 role = 按角色
@@ -190,5 +190,5 @@ no-return-early = 它尚未提交。
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = 只要磁盘保留已落盘的数据，无论哪些节点崩溃、哪些消息丢失，这都成立。
 
-# next-phase = Go to the next phase
-next-phase = 转到下一阶段
+# phase = by phase
+phase = 按阶段

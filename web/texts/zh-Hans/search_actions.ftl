@@ -61,8 +61,8 @@ write-about = 让客户端向一个键写入新值。
 # step-through = Step through a write
 step-through = 逐步查看写入
 
-# step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = 用方向键逐条消息地跟踪一次写入。
+# step-through-about = Follow one write with the arrow keys, step by step.
+step-through-about = 用方向键逐步跟踪一次写入。
 
 # play = Play or pause
 play = 播放或暂停

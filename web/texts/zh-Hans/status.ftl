@@ -42,3 +42,6 @@ slow-clock = 时钟偏慢
 
 # clock = clock
 clock = 时钟
+
+# conflicts = term { $term }, not { $other }
+conflicts = 任期 { $term }，而非 { $other }

@@ -315,3 +315,21 @@ drop-heals = 松开即可恢复网络。
 
 # drop-forbidden = This task does not allow cutting links.
 drop-forbidden = 此任务不允许切断链路。
+
+# committed-by = committed by
+committed-by = 提交者
+
+# elected-by = elected by
+elected-by = 选举者
+
+# has-write = ✓ has { $value }
+has-write = ✓ 有 { $value }
+
+# vote-for = ✓ vote for { $leader }
+vote-for = ✓ 投给 { $leader }
+
+# snapshot-of = snapshot of 1 to { $index }
+snapshot-of = 1 至 { $index } 的快照
+
+# snapshot-briefly = snapshot 1–{ $index }
+snapshot-briefly = 快照 1–{ $index }

@@ -224,6 +224,8 @@ pub enum Caption {
         /// For a transaction, whether its comparisons succeeded.
         succeeded: Option<bool>,
     },
+    /// A client has received the list of members, which many commands fetch before they do anything else.
+    ListedMembers { node: NodeId },
     /// A lease has expired, and the leader proposes to revoke it.
     LeaseExpired {
         /// The leader.

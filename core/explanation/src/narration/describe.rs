@@ -84,6 +84,7 @@ pub fn describe_message_step(trace: &Trace, last: EventId) -> Option<Caption> {
 
 fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool) -> Caption {
     match result {
+        Ok(Response::MemberList(_)) => Caption::ListedMembers { node },
         Ok(response) => Caption::Responded {
             node,
             read: match response {

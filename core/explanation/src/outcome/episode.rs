@@ -246,8 +246,16 @@ impl Episode {
         // Which nodes are with the leader.
         if let Some(new) = new_members {
             findings.push(Finding::Members(new.voters.clone(), new.learners.clone()));
+            findings.extend(
+                new.learners
+                    .contains(&leader.node)
+                    .then_some(Finding::LeadsWithoutVote(leader.node)),
+            );
             answers.retain(|finding| {
-                !matches!(finding, Finding::Response(Caption::Responded { .. }, _))
+                !matches!(
+                    finding,
+                    Finding::Response(Caption::Responded { .. } | Caption::ListedMembers { .. }, _)
+                )
             });
         }
         if !fates.iter().any(is_discarded_write)

@@ -104,6 +104,16 @@ pub enum Finding {
         fate: Fate,
         is_untold: bool,
     },
+    /// A client has sent this undecided write so often, and a log has an entry for each time.
+    Retried(Subject, usize),
+    /// So many nodes run, of so many in all, and their catalogs are identical.
+    SameCatalogs(Tally),
+    /// This node does not reach the working leader, and keeps starting elections.
+    Campaigns(NodeId),
+    /// This leader of etcd is a learner.
+    LeadsWithoutVote(NodeId),
+    /// This leader has dropped a write, because it was trying to hand over to this other node.
+    Handover(NodeId, NodeId),
     /// The network has healed, and no node has deleted an entry.
     NothingDiscarded,
     /// What a client has read in an event, and whether that is still the leader's value.
@@ -199,6 +209,7 @@ impl Finding {
             self,
             Self::Writes { .. }
                 | Self::Wins { .. }
+                | Self::Retried(..)
                 | Self::Acknowledged(..)
                 | Self::Read { .. }
                 | Self::Unanswered(..)

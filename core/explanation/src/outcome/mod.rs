@@ -20,6 +20,7 @@
 mod consul;
 mod episode;
 mod finding;
+mod handover;
 mod leadership;
 mod ledger;
 mod outcomes;

@@ -14,6 +14,7 @@ use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 use super::consul::{is_autopilot_settled, is_gossip_settled};
 use super::episode::Episode;
 use super::finding::{Finding, Outcome};
+use super::handover::Handover;
 use super::leadership::Leadership;
 use super::ledger::Ledger;
 use super::redis_writes::RedisWrites;
@@ -51,6 +52,8 @@ pub struct Outcomes {
     requests: Requests,
     redis_writes: RedisWrites,
     ledger: Ledger,
+    /// The latest transfer of the leadership that the user has ordered.
+    handover: Option<Handover>,
     /// The outcomes so far, each with the number of events after which it no longer holds.
     told: VecDeque<(Rc<Outcome>, u64)>,
     /// The first event of the present step, and whether the step has had anything but routine messages and timers.
@@ -86,6 +89,7 @@ impl Outcomes {
             requests,
             redis_writes: RedisWrites::default(),
             ledger: Ledger::default(),
+            handover: None,
             told: VecDeque::new(),
             step: 0,
             has_news: false,
@@ -165,7 +169,8 @@ impl Outcomes {
 
     /// Whether the run has outcomes in this frame. It has none with Kubernetes, in manual mode, where a cluster is always at rest, or with
     /// changed rules, where the usual reasons do not hold.
-    fn can_tell(&self, frame: &Frame) -> bool {
+    #[must_use]
+    pub fn can_tell(&self, frame: &Frame) -> bool {
         let settings = frame.raft_settings();
         settings.timers()
             && settings.sending()
@@ -230,6 +235,9 @@ impl Outcomes {
                 fact,
                 Fact::Acted(Action::Heal | Action::Partition { .. } | Action::Link { .. })
             );
+        }
+        if let Some(options) = &self.options {
+            Handover::follow(&mut self.handover, event, fact, options);
         }
         if let Some(message) = tampered {
             self.episode.end_message(message);
@@ -435,6 +443,11 @@ impl Outcomes {
         {
             findings.retain(|finding| !matches!(finding, Finding::Deposed { .. }));
         }
+        findings.extend(
+            self.handover
+                .as_mut()
+                .and_then(|handover| handover.take_finding(&findings)),
+        );
         self.stage = stage;
         self.repair.is_under_way = false;
         if !findings.is_empty() {

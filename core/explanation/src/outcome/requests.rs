@@ -250,6 +250,12 @@ impl Requests {
                 );
             }
         }
+        findings.extend(
+            self.in_log_order()
+                .into_iter()
+                .filter(|write| write.known.is_none())
+                .filter_map(|write| write.retries(frame)),
+        );
         findings.extend(self.winner(frame));
         findings
     }

@@ -6,7 +6,8 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
-use super::finding::Finding;
+use super::finding::{Fate, Finding};
+use crate::narration::Tally;
 use crate::quorum::{has_quorum, is_open, is_up, no_quorum, reaches, working_leader};
 use crate::redis;
 
@@ -115,7 +116,9 @@ fn has_finished(frame: &Frame, leader: &NodeFrame) -> bool {
             .filter(|peer| *peer != leader.node)
             .all(|peer| !reaches(frame, leader.node, peer) || is_level(frame, leader, peer))
         && (leader.commit < last
-            || configuration.outgoing.is_empty() && configuration.is_voter(leader.node))
+            || configuration.outgoing.is_empty()
+                && (configuration.is_voter(leader.node)
+                    || configuration.learners.contains(&leader.node)))
 }
 
 /// Whether a node follows a leader, and is known to have all that the leader has.
@@ -165,4 +168,41 @@ pub(super) fn sides(frame: &Frame, leader: &NodeFrame) -> Vec<Finding> {
             unaware.map_or(Finding::Minority(far), Finding::Unaware),
         ]
     }
+}
+
+/// What else a class sees in a cluster at rest, of which the `findings` say nothing: a node that keeps campaigning or, after a plain
+/// write, catalogs that agree.
+pub(super) fn still_in_sight(
+    findings: &[Finding],
+    frame: &Frame,
+    leader: &NodeFrame,
+) -> Option<Finding> {
+    let names_sides = findings
+        .iter()
+        .any(|found| matches!(found, Finding::Majority(_) | Finding::Unreached(..)));
+    let campaigns = |own: &&NodeFrame| {
+        own.role() == Some(Role::Candidate) && !reaches(frame, leader.node, own.node)
+    };
+    if let Some(candidate) = leaderless(frame, Some(leader)).find(campaigns) {
+        return (!names_sides && !findings.is_empty())
+            .then_some(Finding::Campaigns(candidate.node));
+    }
+    let [
+        Finding::Writes {
+            fate: Fate::Committed,
+            is_untold: false,
+            ..
+        },
+    ] = findings
+    else {
+        return None;
+    };
+    let running = Vec::from_iter(frame.nodes.iter().filter(|own| own.role().is_some()));
+    let are_same = running
+        .iter()
+        .all(|own| own.node == leader.node || is_level(frame, leader, own.node));
+    (are_same && running.len() > 1).then_some(Finding::SameCatalogs(Tally {
+        count: running.len(),
+        of: frame.nodes.len(),
+    }))
 }

@@ -8,7 +8,7 @@ use super::finding::{Finding, RedisFate};
 use super::leadership::Leadership;
 use super::redis_writes::RedisWrites;
 use super::requests::Requests;
-use super::rest::leaderless;
+use super::rest::{leaderless, still_in_sight};
 use crate::redis::can_fail_over;
 
 /// All that has been observed of an episode.
@@ -36,6 +36,12 @@ impl Summary<'_> {
             .concat();
         }
         let mut findings = self.episode.findings(self.leadership, self.requests, frame);
+        if let Some(leader) = self.leadership.working(frame)
+            && self.leadership.system.has_raft_log()
+            && !self.requests.is_unsound
+        {
+            findings.extend(still_in_sight(&findings, frame, leader));
+        }
         if self.leadership.system == SystemKind::ZooKeeper {
             let is_divided = findings.iter().any(|found| {
                 matches!(

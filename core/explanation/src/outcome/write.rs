@@ -9,7 +9,7 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{LazyContents, MessageKind, SystemKind};
 
-use super::finding::Fate;
+use super::finding::{Fate, Finding};
 use crate::fact::{Fact, rules_out};
 use crate::narration::Subject;
 use crate::quorum::{is_up, working_leader};
@@ -147,6 +147,20 @@ impl Write {
         } else if had && is_told {
             self.discarded.insert(node.node);
         }
+    }
+
+    /// Finds that a client has sent the write again and again, so that a log has several undecided entries for it.
+    pub(super) fn retries(&self, frame: &Frame) -> Option<Finding> {
+        let client = self.open.first()?.client()?;
+        let in_log = |node: &NodeFrame| {
+            self.open
+                .iter()
+                .filter(|entry| entry.client() == Some(client) && holds(node, entry))
+                .count()
+        };
+        let count = frame.nodes.iter().map(|node| in_log(node)).max()?;
+        (count > 1 && matches!(self.fate(frame), Fate::AwaitsQuorum(_)))
+            .then(|| Finding::Retried(self.subject.clone(), count))
     }
 
     pub(super) fn fate(&self, frame: &Frame) -> Fate {

@@ -428,6 +428,7 @@ impl Change<'_> {
             narrated!(
                 self,
                 Caption::Responded { .. }
+                    | Caption::ListedMembers { .. }
                     | Caption::RequestFailed { .. }
                     | Caption::Program {
                         event: ProgramEvent::Printed(_) | ProgramEvent::Moved(_),

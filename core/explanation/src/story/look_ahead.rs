@@ -4,7 +4,7 @@
 //! The run itself stays where it is.
 
 use glassraft_base::Micros;
-use glassraft_run::Run;
+use glassraft_run::{Run, Trace};
 use glassraft_world::EventId;
 
 use super::stories::Stories;
@@ -49,6 +49,12 @@ impl LookAhead {
     #[must_use]
     pub fn stories(&self) -> &Stories {
         &self.stories
+    }
+
+    /// The events from which the stories were read.
+    #[must_use]
+    pub fn trace(&self) -> &Trace {
+        self.copy.trace()
     }
 
     /// The time up to which all events are known.

@@ -1,5 +1,6 @@
 //! A story as a short list with one item for each phase.
 
+use super::phases::Course;
 use super::recorded_story::Story;
 use super::remaining_steps::Ahead;
 use super::stage::Stage;
@@ -13,9 +14,42 @@ pub struct OutlineItem<'a> {
     pub ahead: Vec<Ahead>,
 }
 
+impl Course {
+    /// The stages that have begun, each with what has happened in it according to the first of the stories that has a part in it. A
+    /// straggler, such as a late acknowledgement, is listed with its own stage.
+    #[must_use]
+    pub fn outline<'a>(&self, stories: &[&'a Story]) -> Vec<OutlineItem<'a>> {
+        let begun = &self.stages[..self.begun];
+        let place_of = |story: &Story, line: &Line| {
+            let stage = Stage::of(&story.topic, &line.story_event);
+            let by_time = begun.iter().rposition(|(_, first)| *first <= line.event)?;
+            let own = begun[..=by_time]
+                .iter()
+                .rposition(|(other, _)| *other == stage);
+            Some(own.unwrap_or(by_time))
+        };
+        let items = begun.iter().enumerate().map(|(place, (stage, _))| {
+            let mut of_each = stories.iter().map(|story| {
+                Vec::from_iter(
+                    story
+                        .lines
+                        .iter()
+                        .filter(|line| place_of(story, line) == Some(place)),
+                )
+            });
+            OutlineItem {
+                stage: *stage,
+                lines: of_each.find(|lines| !lines.is_empty()).unwrap_or_default(),
+                ahead: Vec::new(),
+            }
+        });
+        items.collect()
+    }
+}
+
 impl Story {
-    /// The phases in their order, with all lines in the order of their events. A straggler, such as a late acknowledgement, is
-    /// therefore listed in the phase in which it arrives.
+    /// The outline of a story whose [`Course`] is not known, with all lines in the order of their events. A straggler, such as a late
+    /// acknowledgement, is therefore listed in the phase in which it arrives.
     #[must_use]
     pub fn outline(&self) -> Vec<OutlineItem<'_>> {
         let mut items: Vec<OutlineItem<'_>> = Vec::new();

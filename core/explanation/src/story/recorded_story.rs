@@ -53,6 +53,8 @@ pub(super) struct News<'a> {
     pub(super) story_event: &'a StoryEvent,
     /// Whether no node has done anything of this kind before.
     pub(super) is_first: bool,
+    /// Whether the story's entry is committed, or its election won.
+    pub(super) is_after_decision: bool,
 }
 
 /// All that has been recorded of a story. It only grows.
@@ -167,6 +169,7 @@ impl RecordedStory {
                 event: record.event,
                 node: record.node,
                 story_event: &record.story_event,
+                is_after_decision: self.is_decided(),
                 is_first: old.iter().all(|earlier| {
                     discriminant(&earlier.story_event) != discriminant(&record.story_event)
                 }),

@@ -45,6 +45,15 @@ pub enum Stage {
 }
 
 impl Stage {
+    /// Whether the stage is a part of an election.
+    #[must_use]
+    pub fn is_of_election(self) -> bool {
+        matches!(
+            self,
+            Self::Timers | Self::Detection | Self::Candidate | Self::Votes | Self::Winner
+        )
+    }
+
     pub(super) fn of(topic: &Topic, event: &StoryEvent) -> Self {
         use StoryEvent as E;
         match event {

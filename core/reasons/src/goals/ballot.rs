@@ -1,6 +1,6 @@
 //! Which votes a candidate has, and which it can still get.
 
-use glassraft_base::Role;
+use glassraft_base::{NodeId, Role};
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
@@ -10,7 +10,7 @@ use crate::answer::{Mark, NodeReason, Part};
 use crate::electability::accepts;
 use crate::obstacle::{absence, held_between, round_trip};
 use crate::question::Moment;
-use crate::quorum::shortfall;
+use crate::quorum::{is_open, shortfall, working_leader};
 use crate::reason::{Reason, Unknown};
 use crate::split_vote::split_vote;
 
@@ -95,6 +95,7 @@ impl<'a> Ballot<'a> {
         }
         let ahead = having(|part| part == Part::LogAhead);
         let trusting = having(|part| part == Part::Ignored);
+        let hearing = having(|part| matches!(part, Part::TrustsLeader(_)));
         let has_check_quorum = moment.system() == SystemKind::Etcd;
         let taken = having(|part| matches!(part, Part::VotedForRival(_) | Part::StandsItself));
         let spent = spent_on_absentee(moment, moment.running(), candidate.term);
@@ -106,6 +107,10 @@ impl<'a> Ballot<'a> {
         let causes = [
             (lost.len(), Some(Reason::VotesLost(candidate.node, lost))),
             (taken.len(), by_rivals),
+            (
+                hearing.len(),
+                Some(Reason::LeaderStillHeard(candidate.node, hearing)),
+            ),
             (
                 trusting.len(),
                 has_check_quorum.then_some(Reason::LeaderStillTrusted(candidate.node, trusting)),
@@ -163,10 +168,29 @@ fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Node
         Some(vote) if voter.term == term && vote == node => Part::StandsItself,
         Some(vote) if voter.term == term => Part::VotedForRival(vote),
         _ if setback == Some(Part::Ignored) => Part::Ignored,
-        _ if !accepts(moment.frame, node, candidate) => Part::LogAhead,
+        _ if !accepts(moment.frame, node, candidate) => {
+            // A voter looks at its leader before it compares the logs.
+            let heard = if setback.is_none() {
+                heard_leader(moment, voter)
+            } else {
+                None
+            };
+            heard.map_or(Part::LogAhead, Part::TrustsLeader)
+        }
         _ => setback.unwrap_or(Part::NotAskedYet),
     };
     NodeReason::unless(obstacles, node, part)
+}
+
+/// The leader whose heartbeats keep reaching a voter of etcd, which therefore ignores requests for its vote (CheckQuorum).
+fn heard_leader(moment: Moment<'_>, voter: &NodeFrame) -> Option<NodeId> {
+    let options = voter
+        .next_options
+        .as_deref()
+        .unwrap_or(&moment.setup.options);
+    let leader = working_leader(moment.frame)?.node;
+    let is_heard = voter.leader == Some(leader) && is_open(moment.frame, leader, voter.node);
+    (moment.system() == SystemKind::Etcd && options.check_quorum && is_heard).then_some(leader)
 }
 
 /// What has become of a candidate's latest request to a voter, if it or the reply was lost, or the voter has refused or ignored it.

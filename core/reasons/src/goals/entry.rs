@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 
 use bytes::Bytes;
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, Role};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{EventId, NodeEvent, SystemKind};
 
@@ -111,6 +111,13 @@ fn committed(moment: Moment<'_>, entry: EntryId) -> Analysis {
             let part = match absence(own) {
                 _ if has_it && own.commit >= entry.index => Part::KnowsCommit,
                 Some(_) if has_it => Part::HasEntry,
+                // No other node tells a leader what is committed.
+                None if has_it && own.role() == Some(Role::Leader) => {
+                    let idle = commit::first_own_entry(own)
+                        .is_none()
+                        .then(|| commit::without_own_entry(moment, own));
+                    idle.flatten().map_or(Part::HasEntry, |found| found.part)
+                }
                 None if has_it => Part::AwaitsCommitIndex,
                 Some(absent) => Part::Obstructed(absent),
                 _ if own.entry(entry.index).is_some() => Part::OtherEntry,

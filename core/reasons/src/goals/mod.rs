@@ -10,6 +10,8 @@ mod entry;
 mod key_history;
 mod request;
 mod sentinel;
+mod survival;
+mod timer;
 mod timing;
 mod vacancy;
 mod value;
@@ -17,6 +19,7 @@ mod victory;
 mod vote;
 
 pub(crate) use deletion::recently_deleted;
+pub use survival::about_survival;
 pub(crate) use timing::have_same_timeouts;
 
 use glassraft_base::NodeId;
@@ -42,6 +45,8 @@ pub fn why(moment: Moment<'_>, question: &Question) -> Result<Answer, UnknownSub
         Question::Leader => of_leadership(moment),
         Question::Vote(voter) => vote::answer(moment, node(*voter)?),
         Question::Entry { index, term } => entry::answer(moment, *index, *term)?,
+        Question::Timer(id) => timer::answer(moment, node(*id)?),
+        Question::Survival(index) => survival::answer(moment, *index)?,
         Question::Request(id) => request::answer(moment, *id)?,
         Question::Value { key, node: id } => value::answer(moment, key, node(*id)?),
     };

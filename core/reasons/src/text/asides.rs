@@ -30,6 +30,18 @@ pub(super) fn aside(aside: &Aside) -> Wording {
             node = node
         ),
         Aside::Permanent => wording!("Every future leader will have the entry."),
+        Aside::WouldHaveRefused(node) => wording!(
+            "{node} had the entry, and would not have voted for a candidate without it.",
+            node = node
+        ),
+        Aside::HadItItself(node) => wording!(
+            "Here that node is the new leader, {node}, which had stored the entry itself.",
+            node = node
+        ),
+        Aside::StandsAtTimeout(node) => wording!(
+            "When it expires, {node} will try to become the leader.",
+            node = node
+        ),
         Aside::NoPromise => wording!("It was never committed, so no client got OK for it."),
         Aside::Replaces(index) => {
             wording!("The previous value came from entry {index}.", index = index)

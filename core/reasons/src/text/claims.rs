@@ -31,6 +31,13 @@ pub(super) fn question(claim: &Claim) -> Wording {
         }
         Claim::NotVoted(voter) => wording!("Why has {voter} not voted?", voter = *voter),
         Claim::NotElected(node) => wording!("Why has {node} not won?", node = *node),
+        Claim::TimerRuns(node) => wording!(
+            "Why is the election timer of {node} running out?",
+            node = *node
+        ),
+        Claim::Survived(key, value) => {
+            wording!("Why has {write} survived?", write = write(key, value))
+        }
         Claim::Committed(index) => wording!("Why is entry {index} committed?", index = *index),
         Claim::NotCommitted(index) => {
             wording!("Why is entry {index} not committed?", index = *index)
@@ -97,6 +104,10 @@ pub(super) fn claim(claim: &Claim) -> Wording {
         }
         Claim::NotVoted(voter) => wording!("{voter} has not voted", voter = *voter),
         Claim::NotElected(node) => wording!("{node} has not won", node = *node),
+        Claim::TimerRuns(node) => {
+            wording!("The election timer of {node} is running out", node = *node)
+        }
+        Claim::Survived(key, value) => wording!("{write} has survived", write = write(key, value)),
         Claim::Committed(index) => wording!("Entry {index} is committed", index = *index),
         Claim::NotCommitted(index) => wording!("Entry {index} is not committed", index = *index),
         Claim::Lost(index) => wording!(

@@ -48,6 +48,7 @@ impl NodeReason {
             Part::KnowsCommit => wording!("has committed it"),
             Part::AwaitsCommitIndex => wording!("not told yet"),
             Part::Applied(index) => wording!("applied entry {index}", index = index),
+            Part::InBothMajorities => wording!("in both majorities"),
             Part::HasRequest => wording!("has the request"),
             Part::Answered => wording!("answered"),
         }

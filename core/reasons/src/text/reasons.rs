@@ -6,7 +6,7 @@ use glassraft_base::{NodeId, Wording, wording};
 use super::arguments::shown;
 use super::{obstacles, redis};
 use crate::quorum::NoQuorum;
-use crate::reason::{Candidacy, Reason, Unknown};
+use crate::reason::{Candidacy, ErrorCause, Reason, Unknown};
 use crate::refusal::Refusal;
 use crate::tally::Tally;
 
@@ -135,6 +135,11 @@ impl Reason {
                     node = *node
                 ),
             },
+            Self::LeaderStillHeard(node, voters) => wording!(
+                "the leader's heartbeats still reach {voters}, and a node in that state ignores {node} (CheckQuorum)",
+                voters = &voters[..],
+                node = *node
+            ),
             Self::TermWon(leader, term) => wording!(
                 "{leader} has already won term {term}",
                 leader = *leader,
@@ -187,6 +192,13 @@ impl Reason {
                 node = *node
             ),
             Self::VoteNotSynced => wording!("it crashed before its vote was on disk"),
+
+            Self::NoHeartbeat(None) => wording!("no heartbeat has restarted it"),
+            Self::NoHeartbeat(Some(obstacle)) => wording!(
+                "no heartbeat can restart it while {reason}",
+                reason = obstacles::clause(*obstacle)
+            ),
+            Self::SharedNode(_) => wording!("any two majorities share a node"),
 
             Self::Acknowledged(leader) => wording!(
                 "{leader} learned that a majority had stored it",
@@ -384,6 +396,12 @@ impl Reason {
                 "{node} had no leader, and without one, a server of ZooKeeper answers not even reads",
                 node = *node
             ),
+            Self::Handover(leader, node) => wording!(
+                "{leader} was trying to hand over to {node}, and a leader drops all writes meanwhile",
+                leader = *leader,
+                node = *node
+            ),
+            Self::Refused(cause) => error_cause(*cause),
             Self::Error(error) => wording!(
                 "its request failed with “{error}”",
                 error = shorten(
@@ -400,6 +418,26 @@ impl Reason {
                 index = *index
             ),
             Self::GaveUp => wording!("it stopped waiting before a response arrived"),
+        }
+    }
+}
+
+fn error_cause(cause: ErrorCause) -> Wording {
+    match cause {
+        ErrorCause::FutureRevision => {
+            wording!("it asked for a revision that the catalog has not reached yet")
+        }
+        ErrorCause::CompactedRevision => {
+            wording!("it asked for a revision whose history has been compacted")
+        }
+        ErrorCause::NoSpace => wording!(
+            "the database has exceeded its quota, and takes no writes until that alarm is disarmed"
+        ),
+        ErrorCause::NoLease => wording!("the lease that it named has ended, or has never existed"),
+        ErrorCause::EmptyKey => wording!("its request named no key"),
+        ErrorCause::NoPermission => wording!("its user has no role that allows the request"),
+        ErrorCause::EndangeredQuorum => {
+            wording!("etcd was not sure of a majority after that change of its members")
         }
     }
 }

@@ -93,6 +93,17 @@ pub enum Notice {
 }
 
 impl Notice {
+    /// The error with which the cluster has refused one of the user's actions.
+    pub fn refusal(&self) -> Option<&CommandError> {
+        use CommandError as E;
+        match self {
+            Self::CommandFailed(
+                error @ (E::Action(_) | E::Arrangement(_) | E::Write(_) | E::Line(_)),
+            ) => Some(error),
+            _ => None,
+        }
+    }
+
     /// Whether the notice says that something has failed.
     pub fn is_problem(&self) -> bool {
         !matches!(

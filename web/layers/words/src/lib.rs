@@ -36,7 +36,7 @@ pub use learn::{course, experiment, lessons};
 pub use shared::key_labels::{key_checksum, key_label};
 pub use shared::key_lists::{ListedKey, distinct_labels};
 pub use shared::known_keys::KnownKeys;
-pub use shared::notice::notice;
+pub use shared::notice::{failure, notice};
 pub use shared::user_text::{beginning, clipped, ending, readable, shortened, size};
 pub use shared::{form, search, sessions, video};
 pub use teach::lecture_parts;

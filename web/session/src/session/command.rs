@@ -32,21 +32,20 @@ pub enum SessionCommand {
     // Time.
     TogglePlay,
     SetSpeed(Speed),
-    /// Pause, and show the next event of the chosen kind.
+    /// Pause, and take a step of the chosen size.
     Step,
-    /// Pause, and show the previous event of the chosen kind.
+    /// Pause, and take such a step back.
     StepBack,
-    /// Pause, and show the beginning of the next phase.
-    StepToPhase,
-    /// Pause, and show the beginning of the phase before.
-    StepBackToPhase,
+    /// Pause, and show the next event of the chosen kind, even if the steps go by phases.
+    SmallStep,
+    /// Pause, and show the previous event of that kind.
+    SmallStepBack,
     /// Pause, so that not even an action lets the run play on.
     Freeze,
     /// Pause, and show what has come of the last action.
     SkipToOutcome,
-    /// Goes to the beginning of the story's next phase, and leaves it to the user whether the run plays.
-    NextPhase,
-    SetStepKind(StepKind),
+    /// Step to events of this kind, or else by phases.
+    SetStepKind(Option<StepKind>),
     /// Shows the same moment in another view.
     ShowView(ViewKind),
     /// Shows only what a node knows, or everything again.

@@ -45,8 +45,8 @@ impl Properties {
         match command {
             C::Step
             | C::StepBack
-            | C::StepToPhase
-            | C::StepBackToPhase
+            | C::SmallStep
+            | C::SmallStepBack
             | C::PreviousPause
             | C::ExplainLine(..)
             | C::StepThrough(..) => Self {
@@ -70,7 +70,6 @@ impl Properties {
             }
             C::NextPause
             | C::SkipToOutcome
-            | C::NextPhase
             | C::Learn(LearnCommand::RestartTask)
             | C::Futures(_)
             | C::Why(_)
@@ -161,6 +160,7 @@ impl Properties {
     pub(super) fn outdates(self, notice: &Notice) -> bool {
         match notice {
             Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run,
+ _ if notice.refusal().is_some() => self.needs_run,
             Notice::RunStarted
             | Notice::AnswerFirst
             | Notice::HowToStopPresenting

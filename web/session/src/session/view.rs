@@ -73,8 +73,6 @@ pub struct View {
     pub shows_all: bool,
     /// Whether the user steps through a write, so that the arrow keys do not return to a lesson.
     pub steps_through: bool,
-    /// Whether the lecturer has asked for single steps, so that the arrow keys do not move by phases.
-    pub takes_single_steps: bool,
     /// What the user has chosen to see of a test of programs.
     pub inspection: Option<Inspection>,
     /// Whether *Previous run* leads anywhere.
@@ -92,8 +90,8 @@ pub struct View {
     /// Whether playing has stopped by itself at an outcome, so that the next action lets it go on.
     pub is_held: bool,
     pub speed: Speed,
-    /// The kind of event that a step goes to.
-    pub step_kind: StepKind,
+    /// The kind of event that a step goes to; `None` if the steps go by phases.
+    pub step_kind: Option<StepKind>,
     /// Whether the newest moment is shown.
     pub live: bool,
     /// Whether work goes on in the background.
@@ -254,9 +252,9 @@ impl View {
         u8::try_from(self.members().count().max(1)).unwrap_or(u8::MAX)
     }
 
-    /// What a step goes to. In the Logs view, whatever a node decides is a change.
+    /// What a small step goes to. In the Logs view, whatever a node decides is a change.
     pub fn step_by(&self) -> StepBy {
-        match (self.picture, self.step_kind) {
+        match (self.picture, self.step_kind.unwrap_or(StepKind::Change)) {
             (ViewKind::Logs, StepKind::Change) => StepBy::Raft,
             (_, kind) => kind.into(),
         }
@@ -356,11 +354,6 @@ impl View {
     pub fn typed_question(&self) -> Option<&str> {
         let entry = self.entries.last()?;
         reads_like_question(entry).then_some(&entry.line)
-    }
-
-    /// Whether the arrow keys and a slide remote move from phase to phase, rather than by single steps.
-    pub fn moves_by_phases(&self) -> bool {
-        self.page == PageView::Presenting && !self.takes_single_steps
     }
 
     /// Whether *Next* moves on through what the user has begun in a lesson, instead of returning to the lesson. On a projector it does

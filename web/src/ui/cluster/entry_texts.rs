@@ -152,7 +152,7 @@ fn operation_text(entry: &LogEntry) -> String {
     words::panel::subject(&Subject::of_entry(entry))
 }
 
-/// Whether the leader is about to overwrite a node's entry: it has another one there or before it, and reaches the node.
+/// Whether the leader is about to overwrite a node's entry: it has another one there or before it, and the node follows it.
 pub(crate) fn is_doomed(
     entry: &LogEntry,
     node: &NodeFrame,
@@ -178,7 +178,8 @@ pub(crate) fn is_doomed(
         && node.role().is_some()
         && matches!(leader.state, NodeState::Up(_))
         && reaches
-        && entry.index() > node.commit
+ && node.leader == Some(from)
+ && entry.index() > node.commit
         // A leader of an earlier term overwrites nothing, such as a Redis server that has restarted as the first primary.
         && leader.term >= entry.term()
         && term(leader)

@@ -41,10 +41,11 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 33] = [
+    let all: [(&[&'static str], &'static str); 32] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
+        (&["⇧", "←", "→"], texts::help::small_steps()),
         (&[">"], texts::outcomes::skip()),
         (&["Y"], texts::why::help()),
         (&[keys::home(), keys::end()], texts::help::go_to_ends()),
@@ -56,7 +57,6 @@ fn keys() -> Html {
         (&[","], texts::views::next()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
-        (&["J"], texts::playback::next_phase()),
         (&["E"], texts::quick_actions::step_through()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["T", "I"], texts::help::type_or_ask()),
@@ -66,7 +66,6 @@ fn keys() -> Html {
         (&["N", "Z"], texts::help::start_anew()),
         (&["S"], texts::help::speaker()),
         (&["F", "X"], texts::help::stop_presenting()),
-        (&["⇧", "←", "→"], texts::help::single_steps()),
         (&["O", "0"], texts::plan::keys()),
         (&["+", "−"], texts::help::change_speed()),
         (&["1", "…", "9"], texts::help::crash_or_restart()),

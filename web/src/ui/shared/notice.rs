@@ -38,7 +38,11 @@ pub(crate) struct NoticePlaceProps {
 
 #[component]
 pub(crate) fn NoticePlace(props: &NoticePlaceProps) -> Html {
-    let notice = use_view(shown_notice);
+    let notice = use_view(|view| {
+        view.refusal_in_caption()
+            .is_none()
+            .then(|| shown_notice(view))?
+    });
     let store = use_store();
     // On a page that scrolls, the place may be out of sight.
     use_effect_with(notice.clone(), |shown| {

@@ -12,15 +12,15 @@ use web_sys::{Element, KeyboardEvent};
 
 use crate::model::{
     Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic,
-    next_picture,
+    Unavailable, next_picture,
 };
 use crate::session::{
     ChangeCommand, ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView,
     PlanCommand, SessionCommand, Store, TableCommand, TraceCommand, View, WaitStatus,
 };
 use crate::ui::cluster::actions::{
-    OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
-    write_value,
+    OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, refuse_write, see_as_follower,
+    step_through_write, write_value,
 };
 use crate::ui::cluster::futures::futures_key;
 use crate::ui::cluster::what_happens_if::ask_by_key;
@@ -145,11 +145,11 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
         return None;
     }
     let meaning = match of_key(&key, store)? {
-        KeyAction::Send(SessionCommand::StepToPhase) if event.shift_key() => {
-            KeyAction::Send(SessionCommand::Step)
+        KeyAction::Send(SessionCommand::Step) if event.shift_key() => {
+            KeyAction::Send(SessionCommand::SmallStep)
         }
-        KeyAction::Send(SessionCommand::StepBackToPhase) if event.shift_key() => {
-            KeyAction::Send(SessionCommand::StepBack)
+        KeyAction::Send(SessionCommand::StepBack) if event.shift_key() => {
+            KeyAction::Send(SessionCommand::SmallStepBack)
         }
         other => other,
     };
@@ -159,8 +159,8 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
         KeyAction::Send(
             SessionCommand::Step
                 | SessionCommand::StepBack
-                | SessionCommand::StepToPhase
-                | SessionCommand::StepBackToPhase
+                | SessionCommand::SmallStep
+                | SessionCommand::SmallStepBack
                 | SessionCommand::SetSpeed(_)
                 | SessionCommand::Trace(_)
         )
@@ -201,8 +201,8 @@ fn is_modifier(key: &str) -> bool {
 fn write_key(key: &str, store: &Store) -> Option<SessionCommand> {
     match key {
         _ if store.view().page != PageView::Presenting => None,
-        "w" | "W" => write_value(store),
-        "e" | "E" => step_through_write(store),
+        "w" | "W" => write_value(store).or_else(|| refuse_write(store)),
+        "e" | "E" => step_through_write(store).or_else(|| refuse_write(store)),
         _ => None,
     }
 }
@@ -212,22 +212,25 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page != PageView::Presenting {
         return None;
     }
+    let refusal = |reason| SessionCommand::ShowNotice(Notice::Unavailable(reason));
     Some(match key {
         "t" | "T" => OPEN_FORM,
         "m" | "M" => SessionCommand::EnlargeCatalogs(!view.view_choice.has_enlarged_catalogs()),
         "i" | "I" => SessionCommand::Ask(Some(Prompt::WhatIf)),
-        "j" | "J" => SessionCommand::NextPhase,
-        "p" | "P" => pause_or_wake(view)?,
+
+        "p" | "P" => pause_or_wake(view).unwrap_or(refusal(Unavailable::NoLeader)),
         // A page that is served by a process with a cluster of its own starts no other cluster.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
         "z" | "Z" if view.throttled.other_ending.is_some() => SessionCommand::SwapEndings,
         "z" | "Z" if view.has_former => SessionCommand::SwapRuns,
         "c" | "C" => cut_or_heal(view)?,
         "k" | "K" => see_as_follower(view)?,
-        "l" | "L" => kill_leader(view)?,
+        "l" | "L" => kill_leader(view).unwrap_or(refusal(Unavailable::NoLeader)),
         "r" | "R" => {
-            let mut nodes = view.frame.nodes.iter();
-            SessionCommand::ToggleNode(nodes.find(|node| node.role().is_none())?.node)
+            let down = view.frame.nodes.iter().find(|node| node.role().is_none());
+            down.map_or(refusal(Unavailable::Needless), |own| {
+                SessionCommand::ToggleNode(own.node)
+            })
         }
         "f" | "F" => SessionCommand::Freeze,
         _ => return None,
@@ -454,8 +457,6 @@ fn of_screen_key(key: &str, store: &Store) -> Option<KeyAction> {
     let command = match key {
         " " => SessionCommand::TogglePlay,
         "." => return None,
-        "ArrowRight" | "PageDown" if view.moves_by_phases() => SessionCommand::StepToPhase,
-        "ArrowLeft" | "PageUp" if view.moves_by_phases() => SessionCommand::StepBackToPhase,
         "ArrowRight" | "PageDown" => SessionCommand::Step,
         "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
         "," => match view.lesson_chart() {

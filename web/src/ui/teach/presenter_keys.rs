@@ -103,7 +103,6 @@ pub(crate) fn KeyLine() -> Html {
             .is_some_and(|lesson| lesson.left)
     });
     let steps_on = use_view(View::steps_on_beside_lesson);
-    let moves_by_phases = use_view(View::moves_by_phases);
     let can_skip =
         use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);
@@ -132,10 +131,8 @@ pub(crate) fn KeyLine() -> Html {
             };
             let arrows_label = if has_left && !steps_on {
                 texts::panel::lesson()
-            } else if has_lesson && !has_left || moves_by_phases {
-                quick_actions::step_keys()
             } else {
-                quick_actions::step()
+                quick_actions::step_keys()
             };
             html! {
                 <>

@@ -11,7 +11,15 @@
 //! - `series.rs`: writes that follow each other without a pause;
 //! - `silence.rs`: the phases that begin because nothing happens;
 //! - `sequence.rs`: all phases of a run.
+//!
+//! The app's steps and the panel's list are derived from the phases, so that the three cannot disagree:
+//!
+//! - `stills.rs`: the moment of each phase at which a step stops;
+//! - `details.rs`: the further steps within a phase, such as a vote that is counted;
+//! - `course.rs`: the stages from one action to the next.
 
+mod course;
+mod details;
 mod elections;
 mod phase;
 mod replication;
@@ -19,6 +27,9 @@ mod sequence;
 mod series;
 mod silence;
 mod step;
+mod stills;
 
-pub use phase::{Ballots, Content, Phase, Rank, Silence};
+pub use course::Course;
+pub use phase::{Ballots, Conflict, Content, Phase, Rank, Silence};
 pub use sequence::Phases;
+pub use stills::PlannedStep;

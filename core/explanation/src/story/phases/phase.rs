@@ -59,6 +59,14 @@ pub enum Content {
     Success(Subject),
     /// The followers learn of the commit.
     Catalogs(Subject),
+    /// The client has its OK, while the message that tells the first follower of the commit is under way.
+    News(Subject),
+    /// The message that makes a follower delete an entry is about to arrive.
+    Conflict(Conflict),
+    /// A leader's snapshot is on its way to a follower.
+    Snapshot { leader: NodeId, node: NodeId },
+    /// Two nodes take themselves for the leader, of which only the new one can commit.
+    TwoLeaders { old: NodeId, new: NodeId },
     /// Further writes follow, each as soon as the last one has succeeded.
     Series,
     /// No node that could win an election hears from a leader.
@@ -84,6 +92,18 @@ pub enum Content {
     StandsInVain(NodeId),
     /// The state of a cluster in which nothing is under way.
     Rest(Situation),
+}
+
+/// Two entries with the same index and different terms.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Conflict {
+    pub index: u64,
+    pub node: NodeId,
+    /// The term of the node's entry.
+    pub term: u64,
+    pub leader: NodeId,
+    /// The term of the leader's entry.
+    pub leaders_term: u64,
 }
 
 /// Why the followers get no heartbeats.

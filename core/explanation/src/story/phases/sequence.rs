@@ -7,6 +7,7 @@ use glassraft_base::{Micros, RequestId};
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 
+use super::details;
 use super::elections::{Elections, repeated_candidacy};
 use super::phase::{Content, Phase, Rank};
 use super::replication::Replication;
@@ -32,6 +33,12 @@ pub struct Phases {
     begun: VecDeque<Phase>,
     /// The phase that begins next, unless an event comes first.
     scheduled: Option<Phase>,
+    /// The steps within the phases.
+    details: VecDeque<Phase>,
+    /// What has to be seen before the present step of the world, because that repairs a log.
+    cause_of_repair: Option<Content>,
+    /// The two leaders at the end of the last step of the world.
+    two_leaders: Option<Content>,
     /// What the events of the present step have offered.
     offers: Vec<Offer>,
     /// What has been told since the user's last action, or since the last election.
@@ -56,6 +63,9 @@ impl Phases {
             system,
             begun: VecDeque::new(),
             scheduled: None,
+            details: VecDeque::new(),
+            cause_of_repair: None,
+            two_leaders: None,
             offers: Vec::new(),
             shared: Vec::new(),
             followed: None,
@@ -93,6 +103,14 @@ impl Phases {
         self.begun.range(count..).chain(scheduled)
     }
 
+    pub(super) fn all(&self) -> impl Iterator<Item = &Phase> {
+        self.begun.iter().chain(&self.scheduled)
+    }
+
+    pub(super) fn details(&self) -> impl Iterator<Item = &Phase> {
+        self.details.iter()
+    }
+
     /// Whether further phases are due after the events that have been read, because the cluster has not come to rest. Simulated clients
     /// never let it rest, so nothing counts as due among them.
     pub(in crate::story) fn is_under_way(&self, frame: &Frame) -> bool {
@@ -112,6 +130,9 @@ impl Phases {
             self.begin(phase);
         }
         self.series.observe(fact, is_by_user, event.at);
+        if let Some(cause) = details::cause_of_repair(trace, event.node(), fact, before) {
+            self.cause_of_repair = Some(cause);
+        }
         if is_by_user && event.is_first_of_step() {
             self.elections.note_action();
         }
@@ -196,20 +217,64 @@ impl Phases {
             }
             _ => best.filter(|offer| self.may_follow_last_phase(offer, frame)),
         };
+        let next = chosen.map(|offer| Phase {
+            at: self.beginning(&offer, frame),
+            stage: offer.stage,
+            content: offer.content,
+            rank: offer.rank,
+            events: frame.events,
+            event: Some(offer.event),
+        });
+        self.add_details(trace, step, next.as_ref(), frame);
         // Nothing is known about the stories of a student's program.
-        if let Some(offer) = chosen
+        if let Some(phase) = next
             && self.system != SystemKind::Maelstrom
         {
-            self.begin(Phase {
-                at: self.beginning(&offer, frame),
-                stage: offer.stage,
-                content: offer.content,
-                rank: offer.rank,
-                events: frame.events,
-                event: Some(offer.event),
-            });
+            self.begin(phase);
         }
         self.schedule(frame);
+    }
+
+    /// Adds the steps that lie within the last phase, given the phase that begins `next` with the present step of the world.
+    fn add_details(
+        &mut self,
+        trace: &Trace,
+        step: &[News<'_>],
+        next: Option<&Phase>,
+        frame: &Frame,
+    ) {
+        let cause = self.cause_of_repair.take();
+        let two_leaders = self.two_leaders.take();
+        let Some(last) = self.begun.back() else {
+            return;
+        };
+        if !frame.changed_rules().is_empty() {
+            return;
+        }
+        let detail = match (next, two_leaders) {
+            // The last moment with two leaders shows most: by then, each may have a write of its own.
+            (Some(phase), Some(content))
+                if phase.stage == Stage::Incident && phase.at > last.at + 1 =>
+            {
+                Some(Phase {
+                    stage: last.stage,
+                    content,
+                    rank: Rank::Detail,
+                    events: trace.count_until(phase.at - 1),
+                    at: phase.at - 1,
+                    event: None,
+                })
+            }
+            (Some(phase), _) => details::lead_in(trace, last, phase, cause),
+            (None, _) => details::count(last, step, frame),
+        };
+        if self.details.len() == MAX_PHASES {
+            self.details.pop_front();
+        }
+        self.details.extend(detail);
+        if self.system.has_raft_log() {
+            self.two_leaders = details::two_leaders(frame);
+        }
     }
 
     /// Collects the phase that the news of a story offers. Only one request at a time is told in detail.

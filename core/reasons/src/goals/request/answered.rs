@@ -1,7 +1,7 @@
 //! Why a client got its answer, or got none.
 
 use bytes::Bytes;
-use glassraft_base::etcd_api::lock_name;
+use glassraft_base::etcd_api::{Error, lock_name};
 use glassraft_run::Told;
 use glassraft_world::{EventId, EventKind, NodeEvent, SystemKind};
 
@@ -11,9 +11,10 @@ use crate::answer::{Aside, Claim, NodeReason, Part, Status};
 use crate::call::{Call, End, Kind, Reply};
 use crate::forecast::Goal;
 use crate::goals::{entry, sentinel};
+use crate::handover::handover_at;
 use crate::history::changes_faults;
 use crate::question::Moment;
-use crate::reason::{Reason, RedisReason, Unknown};
+use crate::reason::{ErrorCause, Reason, RedisReason, Unknown};
 
 pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Analysis) {
     let claim = match &end.reply {
@@ -37,7 +38,9 @@ pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Anal
         Reply::Error(error) => {
             let found = Analysis::new(
                 Status::Failed,
-                not_serving(moment, call, end).unwrap_or_else(|| Reason::Error(error.clone())),
+                not_serving(moment, call, end)
+                    .or_else(|| cause_in_etcd(moment, call, end))
+                    .unwrap_or_else(|| Reason::Error(error.clone())),
             );
             return (Claim::GotError, found.caused_by(Some(end.event)));
         }
@@ -47,6 +50,29 @@ pub(super) fn answer(moment: Moment<'_>, call: &Call, end: &End) -> (Claim, Anal
         claim,
         succeeded(moment, call, end).caused_by(Some(end.event)),
     )
+}
+
+/// The cause of the error with which etcd has answered a request.
+fn cause_in_etcd(moment: Moment<'_>, call: &Call, end: &End) -> Option<Reason> {
+    let EventKind::Responded { result, .. } = &moment.trace.get(end.event)?.kind else {
+        return None;
+    };
+    Some(Reason::Refused(match result.as_ref().as_ref().err()? {
+        Error::ProposalDropped => {
+            return Some(Reason::Handover(
+                call.node,
+                handover_at(moment, call.node, end.event)?,
+            ));
+        }
+        Error::FutureRevision => ErrorCause::FutureRevision,
+        Error::Compacted => ErrorCause::CompactedRevision,
+        Error::NoSpace => ErrorCause::NoSpace,
+        Error::LeaseNotFound => ErrorCause::NoLease,
+        Error::EmptyKey => ErrorCause::EmptyKey,
+        Error::PermissionDenied => ErrorCause::NoPermission,
+        Error::Unhealthy | Error::NotEnoughStarted => ErrorCause::EndangeredQuorum,
+        _ => return None,
+    }))
 }
 
 /// Finds that the server of ZooKeeper to which a plain command went was running without a leader when the command failed.

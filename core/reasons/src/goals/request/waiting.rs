@@ -12,6 +12,7 @@ use crate::call::{Call, Kind};
 use crate::entry_id::EntryId;
 use crate::goals::contact;
 use crate::goals::entry;
+use crate::handover::handover_at;
 use crate::obstacle::{Obstacle, absence};
 use crate::question::Moment;
 use crate::reason::{Reason, Unknown};
@@ -60,6 +61,9 @@ fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
             .with_nodes([NodeReason::new(node.node, Part::HasRequest)])
             .caused_by(Some(lost));
     }
+    if let Some(found) = dropped_for_handover(moment, call) {
+        return found;
+    }
     if let Some(reason) = unheard(moment, call, node) {
         let found = Analysis::new(Status::UnderWay, reason);
         return found.with_nodes([NodeReason::new(node.node, Part::Running)]);
@@ -88,6 +92,27 @@ fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
         Kind::ConfirmedRead => confirmation(moment, node, leader),
         Kind::Local | Kind::Other => Analysis::unknown(Unknown::NotRecorded),
     }
+}
+
+/// Finds that a forwarded write, which has no entry, has reached a leader of etcd while that was handing over.
+fn dropped_for_handover(moment: Moment<'_>, call: &Call) -> Option<Analysis> {
+    if moment.system() != SystemKind::Etcd || !call.is_write() {
+        return None;
+    }
+    let (arrival, leader) = call
+        .events(moment)
+        .find_map(|(id, event)| match event.kind {
+            EventKind::Delivered { sent, packet, .. }
+                if packet.kind == MessageKind::Proposal && call.has_sent(moment, sent) =>
+            {
+                Some((id, packet.to))
+            }
+            _ => None,
+        })?;
+    let reason = Reason::Handover(leader, handover_at(moment, leader, arrival)?);
+    let found = Analysis::new(Status::Obstructed, reason)
+        .with_nodes([NodeReason::new(call.node, Part::HasRequest)]);
+    Some(found.caused_by(Some(arrival)))
 }
 
 /// Why a running member of etcd has not taken up a request, which its client will send again.

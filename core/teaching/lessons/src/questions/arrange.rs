@@ -1,6 +1,6 @@
 //! Offers questions, and plays their scripts.
 
-use glassraft_base::NodeId;
+use glassraft_base::{Micros, NodeId};
 use glassraft_run::{Frame, Run};
 use glassraft_world::Setup;
 
@@ -8,9 +8,12 @@ use super::cast::Cast;
 use super::list::{Step, WhatIf};
 use super::members::MembershipChange;
 use super::outcome::{Arranged, Obstacle};
-use super::split_vote::split_votes;
 use super::stage::Stage;
 use super::voters::{ConnectedVoters, Need, newcomer};
+
+/// How often a script is rehearsed at most, and how much longer each rehearsal waits before it begins than the last.
+const MAX_REHEARSALS: u64 = 64;
+const REHEARSAL_GAP_US: Micros = 100_000;
 
 /// The questions that work from this moment on, the most obvious first. It only reads the frame.
 #[must_use]
@@ -58,8 +61,12 @@ impl Arrangement {
                 if !fits(question, &stage.connected()) {
                     return Err(Obstacle::Unfit);
                 }
+                let script = own.unwrap_or(question.script());
                 let mut cast = Cast::of(stage.run);
-                play_steps(own.unwrap_or(question.script()), &mut stage, &mut cast)?;
+                if let Some(start) = rehearsed_start(script, stage.run) {
+                    stage.wait_until(start);
+                }
+                play_steps(script, &mut stage, &mut cast)?;
             }
         }
         stage.finish()
@@ -92,6 +99,20 @@ impl Arrangement {
     }
 }
 
+/// The earliest time from which a script makes its point; `None` if it expects none, or if no rehearsal has made it.
+fn rehearsed_start(script: &[Step], run: &Run) -> Option<Micros> {
+    script.iter().find(|step| matches!(step, Step::Expect(_)))?;
+    let mut starts = (0..MAX_REHEARSALS).map(|attempt| run.now() + attempt * REHEARSAL_GAP_US);
+    starts.find(|start| {
+        run.fork().is_some_and(|mut copy| {
+            let mut stage = Stage::new(&mut copy);
+            stage.is_rehearsal = true;
+            stage.wait_until(*start);
+            play_steps(script, &mut stage, &mut Cast::of(run)).is_ok()
+        })
+    })
+}
+
 fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<(), Obstacle> {
     for step in steps {
         match *step {
@@ -101,11 +122,13 @@ fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<
                 (0..count).try_for_each(|_| stage.type_line(&cast.fill(line)))?;
             }
             Step::If(need, then) if stage.connected().has(need) => play_steps(then, stage, cast)?,
-            Step::If(..) => {}
+            Step::Expect(point) if stage.is_rehearsal && !point.is_made(stage.run) => {
+                return Err(Obstacle::Unfit);
+            }
+            Step::If(..) | Step::Expect(_) => {}
             Step::Settle => stage.settle()?,
             Step::Show => stage.show(),
             Step::Tell(preparation) => stage.preparation = Some(preparation),
-            Step::SplitVotes => split_votes(stage)?,
             Step::AddNewcomer => {
                 let node = newcomer(stage.run.frame()).ok_or(Obstacle::Unfit)?;
                 MembershipChange::Add(node, false).ask(stage)?;

@@ -5,12 +5,13 @@
 use glassraft_world::SystemKind;
 
 use super::outcome::Preparation;
+use super::point::Point;
 use super::voters::Need::{
     self, Answering, Connections, Crashed, Cut, Leader, Not, OtherDelay, OtherLoss, OtherTimeouts,
     OtherTiming, Outnumbered, Outsider, OwnEntry, Paused, PlainElections, Removable, Room, Running,
     Spare, Steady, SyncsFirst, System, Value, Working,
 };
-use Step::{AddNewcomer, If, Line, RemoveLeader, Repeat, Settle, Show, SplitVotes, Tell};
+use Step::{AddNewcomer, Expect, If, Line, RemoveLeader, Repeat, Settle, Show, Tell};
 
 /// A step of a script.
 #[derive(Clone, Copy, Debug)]
@@ -26,8 +27,8 @@ pub(super) enum Step {
     /// The class watches from the latest action on. Without this step, that is the last one of the script.
     Show,
     Tell(Preparation),
-    /// Delays as many of two candidates' requests as it takes for neither to win.
-    SplitVotes,
+    /// The script is rehearsed until it makes this point here.
+    Expect(Point),
     /// Adds a member to etcd as soon as it accepts that, or shows its refusal. `RemoveLeader` removes one in the same way.
     AddNewcomer,
     RemoveLeader,
@@ -100,6 +101,8 @@ questions! {
     ];
     /// The network splits, each side gets a write, and the network heals.
     BothSides, "both-sides", [Steady, Spare, WHOLE], [
+        // One follower wins before the old leader notices the partition, and without a rival.
+        If(PlainElections, &[Line("election-timeout {followers} 19"), Line("election-timeout {follower} 11")]),
         Line("partition {minority} | rest"),
         Show,
         Line("run 1ms"),
@@ -108,6 +111,7 @@ questions! {
         If(ETCD, &[Line("{leader}$ {write} &")]),
         Settle,
         WRITE,
+        Expect(Point::TwoLeaders),
         Settle,
         Line("heal"),
     ];
@@ -119,7 +123,7 @@ questions! {
         Line("run 1300ms"),
         Line("campaign {second} {follower}"),
         Show,
-        SplitVotes,
+        Expect(Point::SplitVote),
     ];
     /// A follower is down during 30 writes.
     MissedWrites, "missed-writes", [Steady, Spare], [

@@ -11,7 +11,7 @@ mod cast;
 mod list;
 mod members;
 mod outcome;
-mod split_vote;
+mod point;
 mod stage;
 mod voters;
 mod writing;

@@ -20,6 +20,8 @@ pub(super) struct Stage<'a> {
     console: Console,
     shown: Option<Position>,
     pub(super) preparation: Option<Preparation>,
+    /// Whether the run is a disposable copy.
+    pub(super) is_rehearsal: bool,
 }
 
 impl<'a> Stage<'a> {
@@ -29,6 +31,7 @@ impl<'a> Stage<'a> {
             console: Console::new(),
             shown: None,
             preparation: None,
+            is_rehearsal: false,
         }
     }
 

@@ -19,14 +19,16 @@ use crate::texts::{self, Voice, phrase};
 /// The maximum length of a key or value.
 const MAX_KEY_CHARS: usize = 32;
 
-pub fn step_name(kind: StepKind) -> &'static str {
+/// The name of a size of steps, which go by phases unless there is a kind.
+pub fn step_name(kind: Option<StepKind>) -> &'static str {
     match kind {
-        StepKind::Change => texts::playback::change(),
-        StepKind::Event => texts::playback::event(),
-        StepKind::Message => texts::playback::message(),
-        StepKind::Role => texts::playback::role(),
-        StepKind::Commit => texts::playback::commit(),
-        StepKind::Request => texts::playback::request(),
+        None => texts::playback::phase(),
+        Some(StepKind::Change) => texts::playback::change(),
+        Some(StepKind::Event) => texts::playback::event(),
+        Some(StepKind::Message) => texts::playback::message(),
+        Some(StepKind::Role) => texts::playback::role(),
+        Some(StepKind::Commit) => texts::playback::commit(),
+        Some(StepKind::Request) => texts::playback::request(),
     }
 }
 

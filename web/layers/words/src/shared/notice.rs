@@ -74,7 +74,8 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
     }
 }
 
-fn failure(error: &CommandError) -> Phrase {
+/// Why a command has failed.
+pub fn failure(error: &CommandError) -> Phrase {
     let error = match error {
         CommandError::OnlyWatches => return texts::notice::may_only_watch().into(),
         CommandError::Write(cause) => return ask::error(*cause),

@@ -28,10 +28,7 @@ impl View {
     /// Whether an answer would do a student's work, settle an open question, or tell what one node cannot know.
     pub(crate) fn withholds_answers(&self) -> bool {
         let run = &self.throttled;
-        run.task.is_some()
-            || self.question().is_some()
-            || run.running_question.is_some()
-            || self.seen_by().is_some()
+        run.task.is_some() || self.question().is_some() || self.seen_by().is_some()
     }
 
     /// Whether the user may ask why in the picture.

@@ -65,6 +65,10 @@ impl Store {
             }
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
+        if view.refusal_in_caption().is_some() {
+            // The picture waits with its caption, as it does at an outcome.
+            view.is_held |= std::mem::take(&mut view.playing);
+        }
         self.conclude_silently(view, true);
         self.notify_of_command(properties.acts, started_ms);
     }
@@ -143,7 +147,6 @@ impl Store {
             let is_tried_out =
                 view.page != PageView::Presenting && session.player.script().is_some();
             view.playing |= view.is_held || is_tried_out;
-            view.takes_single_steps = false;
             if view.lists_questions() {
                 view.prompt = None;
             }
@@ -169,16 +172,18 @@ impl Store {
         match command {
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
-            SessionCommand::Step => player().step(view.step_by())?,
-            SessionCommand::StepBack => player().step_back(view.step_by())?,
-            SessionCommand::StepToPhase => player().step_to_phase(view.step_by())?,
-            SessionCommand::StepBackToPhase => player().step_back_to_phase(view.step_by())?,
+            SessionCommand::Step if view.step_kind.is_none() => {
+                player().step_to_phase(view.step_by())?;
+            }
+            SessionCommand::StepBack if view.step_kind.is_none() => {
+                player().step_back_to_phase(view.step_by())?;
+            }
+            SessionCommand::Step | SessionCommand::SmallStep => player().step(view.step_by())?,
+            SessionCommand::StepBack | SessionCommand::SmallStepBack => {
+                player().step_back(view.step_by())?;
+            }
             SessionCommand::Freeze => {}
             SessionCommand::SkipToOutcome => skip(&mut session(), view),
-            SessionCommand::NextPhase => {
-                view.takes_single_steps = false;
-                player().skip_phase(view.speed)?;
-            }
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowView(picture) => view.view_choice.choose(Some(picture)),
             SessionCommand::SeeAs(node) => view.view_choice.see_as(node),
@@ -310,7 +315,6 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
         coursework, player, ..
     } = session;
     view.steps_through = false;
-    view.takes_single_steps = false;
     if view.playing {
         view.playing = false;
     } else if coursework.waits(player) {
@@ -328,8 +332,8 @@ fn begin_stepping(view: &mut View) {
     uncover_panel(view);
     view.playing = false;
     view.is_held = false;
-    view.takes_single_steps = false;
-    view.step_kind = StepKind::Change;
+
+    view.step_kind.take_if(|kind| *kind != StepKind::Change);
     view.steps_through = true;
 }
 
@@ -371,7 +375,6 @@ fn write_in_steps(
     view.prompt = None;
     view.form_mut().note_value(&wanted.value);
     begin_stepping(view);
-    view.takes_single_steps = true;
     // Otherwise the next Enter would press the same button, and start another write.
     browser::focus_named_once_drawn("step");
 

@@ -49,7 +49,6 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
 use glassraft_lessons::lesson::ViewKind;
-use glassraft_run::StepKind;
 use glassraft_share::link;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
@@ -480,7 +479,6 @@ fn first_view(session: &Session) -> View {
         drawer: None,
         shows_all: false,
         steps_through: false,
-        takes_single_steps: false,
         inspection: None,
         has_former: false,
         fresh_run: None,
@@ -491,7 +489,7 @@ fn first_view(session: &Session) -> View {
         playing: false,
         is_held: false,
         speed: Speed::default(),
-        step_kind: StepKind::Change,
+        step_kind: None,
         live: session.player.playback.is_live(),
         busy: session.is_busy(),
         now: throttled.now,
@@ -566,7 +564,7 @@ fn update_caption(view: &View, session: &mut Session) -> bool {
     session.player.seen_by.is_none()
         && (told.phase.as_ref().map(Rc::as_ptr) != known.phase.as_ref().map(Rc::as_ptr)
             || told.outcome != known.outcome
-            || told.coming != known.coming)
+            || told.course != known.course)
 }
 
 fn update_picture(view: &mut View, session: &mut Session) {

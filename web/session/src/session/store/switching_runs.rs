@@ -127,7 +127,6 @@ impl Store {
         view.playing = next.playing;
         view.is_held = false;
         view.steps_through = false;
-        view.takes_single_steps = false;
         view.notice = None;
         view.inspection = None;
         match next.view_choice {

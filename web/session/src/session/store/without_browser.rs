@@ -73,7 +73,7 @@ impl Store {
         });
     }
 
-    /// Takes a step of the default size.
+    /// Takes a small step, which goes message by message.
     pub fn step_still(&self, is_forward: bool) {
         let step = if is_forward {
             Player::step
@@ -96,10 +96,23 @@ impl Store {
         });
     }
 
-    /// Goes to the next phase.
-    pub fn skip_phase_still(&self) {
-        let speed = self.view().speed;
-        self.show(|session| session.player.skip_phase(speed));
+    /// Takes the usual step, as *Next step* and *Back* do.
+    pub fn press_still(&self, is_forward: bool) {
+        let step = if is_forward {
+            Player::step_to_phase
+        } else {
+            Player::step_back_to_phase
+        };
+        let by = self.view().step_by();
+        self.show(|session| {
+            step(&mut session.player, by)?;
+            finish(session)
+        });
+    }
+
+    /// Finds out what comes next, as the first animation frames of a paused run do.
+    pub fn look_ahead_still(&self) {
+        self.show(|session| session.advance(0.0, None, f64::INFINITY));
     }
 
     /// Plays one animation frame of this length.

@@ -11,7 +11,7 @@ use yew::{Callback, MouseEvent};
 use crate::session::{SessionCommand, Store, View};
 
 pub(crate) use requests::{
-    OPEN_FORM, Proposal, asked, open_form, recipient, step_through_write, write_value,
+    OPEN_FORM, Proposal, asked, open_form, recipient, refuse_write, step_through_write, write_value,
 };
 
 /// A click handler that sends the command that fits the moment of the click, if there is one.

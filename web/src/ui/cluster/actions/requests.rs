@@ -7,7 +7,7 @@ use glassraft_lessons::automatic_writes::next_shelf;
 use glassraft_lessons::fresh_values::fresh_values;
 use glassraft_world::SystemKind;
 
-use crate::model::{ClientWrite, Draft, Prompt};
+use crate::model::{ClientWrite, CommandError, Draft, Notice, Prompt};
 use crate::session::{FormCommand, SessionCommand, Store, View};
 use crate::words::ask::{Asked, line_for};
 use crate::words::systems::first_key;
@@ -126,6 +126,20 @@ fn proposed_write(store: &Store) -> Option<ClientWrite> {
     let write = Proposal::of(store).write(&view, None);
     line_for(&view.setup, &view.frame, &write).ok()?;
     Some(write)
+}
+
+/// Says why the proposed write cannot be sent.
+pub(crate) fn refuse_write(store: &Store) -> Option<SessionCommand> {
+    let view = store.view();
+    let error = line_for(
+        &view.setup,
+        &view.frame,
+        &Proposal::of(store).write(&view, None),
+    )
+    .err()?;
+    Some(SessionCommand::ShowNotice(Notice::CommandFailed(
+        CommandError::Write(error),
+    )))
 }
 
 /// Sends the proposed write.

@@ -2,11 +2,12 @@
 
 use glassraft_component::component;
 use glassraft_explanation::story::Story;
+use glassraft_run::StepKind;
 use icondata_lu::{LuChevronDown, LuChevronUp};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{ChangeCommand, Insight, use_store, use_view};
+use crate::session::{ChangeCommand, Insight, SessionCommand, use_store, use_view};
 use crate::texts::{self, Voice, story_lines};
 use crate::ui::cluster::menu::message_card;
 use crate::ui::cluster::rules::{Explained, deciding_rule, plain_rule};
@@ -79,6 +80,7 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
             <div class="parts"><StorySoFar story={props.story.clone()} is_current={insight.is_some()} {rule} />{ details }</div>
             <div class="panel-links">
                 { props.link.clone() }
+                if props.insight.is_some() && !view.playing { <SmallSteps /> }
                 if props.insight.is_some() {
                     <Button test_id="variables" class="variables" label={story_lines::details()} weight={Weight::Quiet}
                         title={if has_rules { story_lines::variables() } else { story_lines::only_message() }}
@@ -87,4 +89,15 @@ pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
             </div>
         </>
     }
+}
+
+/// The switch between the usual steps and those that go message by message.
+#[component]
+fn SmallSteps() -> Html {
+    let is_on = use_view(|view| view.step_kind == Some(StepKind::Change));
+    let label = use_view(|_| texts::playback::change());
+    let onclick = use_store().on_click(SessionCommand::SetStepKind(
+        (!is_on).then_some(StepKind::Change),
+    ));
+    html! { <Button test_id="small-steps" class="small-steps" {label} weight={Weight::Link} is_pressed={is_on} {onclick} /> }
 }

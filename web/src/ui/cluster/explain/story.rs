@@ -3,7 +3,7 @@
 use glassraft_component::component;
 use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_explanation::stop::{Stop, stop_of};
-use glassraft_explanation::story::{Line, OutlineItem, Story, Topic};
+use glassraft_explanation::story::{Course, Line, OutlineItem, Story, Topic};
 use yew::prelude::*;
 
 use crate::browser::use_size;
@@ -68,13 +68,10 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             writes_need_keys(&view.throttled.frame),
         )
     });
-    let (outcome, stage) = use_view(|view| {
-        (
-            view.outcome_in_full(),
-            view.phase().map(|phase| phase.stage),
-        )
-    });
-    let knows_future = use_view(|view| view.throttled.insight.coming_in_story().is_some());
+    let outcome = use_view(View::outcome_in_full);
+    let known_course = use_view(|view| view.throttled.insight.course_of_story().cloned());
+    let others = use_view(|view| view.throttled.insight.others.clone());
+    let course = if props.is_current { known_course } else { None };
     let shown = props.story.as_ref();
     let ending = if props.is_current {
         outcome.map(|told| told.text())
@@ -86,38 +83,57 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             <li class="outcome latest" aria-current="step" data-testid="outcome">{ explained(told) }</li>
         }
     });
-    let latest = if ending.is_none() {
-        shown
-            .iter()
-            .flat_map(|story| &story.lines)
-            .max_by_key(|line| line.event)
+    let stories = Vec::from_iter(shown.into_iter().chain(&others));
+    let mut outline = match (&course, shown) {
+        (Some(known), _) => known.outline(&stories),
+        (None, Some(story)) => story.outline(),
+        (None, None) => Vec::new(),
+    };
+    if ending.is_some() && course.is_none() {
+        outline.retain_mut(|item| {
+            item.ahead.clear();
+            !item.lines.is_empty()
+        });
+    }
+    let newest = outline
+        .iter()
+        .flat_map(|item| item.lines.iter().copied())
+        .max_by_key(|line| line.event);
+    let is_without_lines =
+        course.is_some() && outline.last().is_some_and(|item| item.lines.is_empty());
+    let latest = if ending.is_none() && !is_without_lines {
+        newest
     } else {
         None
+    };
+    let present = match &course {
+        _ if ending.is_some() => None,
+        Some(known) => known.begun.checked_sub(1),
+        None => outline
+            .iter()
+            .position(|item| latest.is_some_and(|line| item.lines.contains(&line))),
     };
     // The list has to scroll again whenever its room changes, which the rule below it often does.
     let height = use_size(&list).height;
     use_effect_with(
-        (list.clone(), latest.cloned(), ending.clone(), height),
+        (
+            list.clone(),
+            latest.cloned(),
+            present,
+            ending.clone(),
+            height,
+        ),
         |(list, ..)| {
             show_latest(list, ".latest");
         },
     );
-    let Some(whole @ Story { topic, .. }) = shown else {
-        return html! {
-            <div class="story">
-                if let Some(line) = last_line {
-                    <h2>{ outcomes::title() }</h2><ol>{ line }</ol>
-                } else {
-                    <p class="part">{ story_lines::no_story() }</p>
-                }
-                { props.rule.clone() }
-                <ComingPhases />
-            </div>
-        };
-    };
     let past = |line: &Line| {
         let store = store.clone();
         let event = line.event;
+        let topic = &stories
+            .iter()
+            .find(|story| story.lines.contains(line))?
+            .topic;
         let is_present = stop
             .as_ref()
             .map_or(Some(line) == latest, |events| events.contains(&event.0));
@@ -126,47 +142,40 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                 store.query(|session| stop_of(session.run(), event)),
             ));
         };
-        html! {
+        Some(html! {
             <button type="button" aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
                 data-step={format!("{:?}", line.story_event)} {onclick}>
                 { explained(&keyed(words::story_lines::line(voice, system, topic, line), topic, names_keys)) }
             </button>
-        }
+        })
     };
-    let mut outline = whole.outline();
-    // When playback knows what comes next, the panel drops the steps that it only expected.
-    if ending.is_some() || knows_future {
-        outline.retain_mut(|item| {
-            item.ahead.clear();
-            !item.lines.is_empty()
-        });
-    }
-    let present = outline
-        .iter()
-        .rposition(|item| Some(item.stage) == stage && ending.is_none())
-        .or_else(|| {
-            outline
-                .iter()
-                .position(|item| latest.is_some_and(|line| item.lines.contains(&line)))
-        });
     let phases = outline.iter().enumerate().map(|(place, item)| {
         phase_line(
             voice,
             item,
             Some(place) == present,
-            item.lines.iter().copied().map(past).collect(),
+            item.lines.iter().copied().filter_map(past).collect(),
         )
     });
+    // The story of a write also tells of an election that interrupts it, but is then no longer what the class watches.
+    let topic = match course.as_ref().and_then(Course::present) {
+        Some(stage) if stage.is_of_election() => Some(&Topic::Election),
+        _ => shown.map(|story| &story.topic),
+    };
     html! {
-        <div class="story" data-testid="story-so-far">
-            <h2>{ heading(topic, names_keys) }</h2>
-            if let Topic::Write(_, Some(command)) = topic {
-                <code class="kubectl">{ words_html(command) }</code>
+        <div class="story" data-testid={topic.map(|_| "story-so-far")}>
+            if let Some(own) = topic {
+                <h2>{ heading(own, names_keys) }</h2>
+            } else if ending.is_some() {
+                <h2>{ outcomes::title() }</h2>
+            } else if outline.is_empty() {
+                <p class="part">{ story_lines::no_story() }</p>
             }
-            <ol ref={list}><>{ for phases }</>{ last_line }</ol>
+            if let Some(Topic::Write(_, Some(command))) = topic { <code class="kubectl">{ words_html(command) }</code> }
+            <ol ref={list} hidden={outline.is_empty() && ending.is_none()}><>{ for phases }</>{ last_line }</ol>
             { props.rule.clone() }
             if props.is_current { <ComingPhases /> }
-            if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
+            if let Some(Topic::Write(Subject::Object(object), _)) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
         </div>
     }
 }
@@ -177,11 +186,21 @@ pub(super) fn CurrentStep() -> Html {
     let step = use_view(|view| {
         let story = view.throttled.insight.story.as_ref()?;
         let line = current_line(story, view.stop())?;
-        let stage = story
-            .outline()
-            .iter()
-            .find(|item| item.lines.contains(&line))?
-            .stage;
+        let of_line = || {
+            Some(
+                story
+                    .outline()
+                    .iter()
+                    .find(|item| item.lines.contains(&line))?
+                    .stage,
+            )
+        };
+        let stage = view
+            .throttled
+            .insight
+            .course_of_story()
+            .and_then(Course::present)
+            .or_else(of_line)?;
         let plain = words::story_lines::line(view.voice, view.setup.system, &story.topic, line);
         let text = keyed(plain, &story.topic, writes_need_keys(&view.throttled.frame));
         Some((words::phases::title(stage), text))
@@ -211,7 +230,8 @@ fn phase_line(voice: Voice, item: &OutlineItem<'_>, is_present: bool, past: Html
         </span>
     });
     html! {
-        <li class={classes!("phase", is_present.then_some("present"), (!item.ahead.is_empty()).then_some("open"))}
+        <li class={classes!("phase", is_present.then_some("present"), (is_present && item.lines.is_empty()).then_some("latest"),
+            (!item.ahead.is_empty()).then_some("open"))}
             data-stage={format!("{:?}", item.stage)}>
             <b>{ words::phases::title(item.stage) }</b><div>{ past }<>{ for future }</></div>
         </li>

@@ -52,7 +52,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::RefusedVote, ".node-status.refused"),
     (
         Mark::Client,
-        "[data-testid=client], .idle-client, .exchange, .arrow.of-client, .guest-name",
+        "[data-testid=client], .idle-client, .client-label, .exchange, .arrow.of-client, .guest-name",
     ),
     (Mark::NodeMenu, ".dots, .head-dots"),
     (Mark::Station, ".station"),

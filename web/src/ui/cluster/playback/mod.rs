@@ -39,13 +39,14 @@ use timeline::Timeline;
 use violation_chart::Story;
 
 /// The kinds of steps in the order of the menu.
-const KINDS: [StepKind; 6] = [
-    StepKind::Change,
-    StepKind::Event,
-    StepKind::Message,
-    StepKind::Role,
-    StepKind::Commit,
-    StepKind::Request,
+const KINDS: [Option<StepKind>; 7] = [
+    None,
+    Some(StepKind::Change),
+    Some(StepKind::Event),
+    Some(StepKind::Message),
+    Some(StepKind::Role),
+    Some(StepKind::Commit),
+    Some(StepKind::Request),
 ];
 
 #[component]
@@ -85,13 +86,20 @@ pub(crate) fn Playback() -> Html {
     }
 }
 
+fn step_id(kind: Option<StepKind>) -> String {
+    kind.map_or_else(
+        || "step-by-phase".to_owned(),
+        |own| format!("step-by-{own:?}").to_lowercase(),
+    )
+}
+
 /// The size of a step and the speed.
 #[component]
 fn Pace() -> Html {
     let store = use_store();
     let (speed, chosen) = use_view(|view| (view.speed, view.step_kind));
     let sizes = KINDS.map(|kind| html! {
-        <Button test_id={format!("step-by-{kind:?}").to_lowercase()} class="toggle" label={words::playback::step_name(kind)}
+        <Button test_id={step_id(kind)} class="toggle" label={words::playback::step_name(kind)}
             is_pressed={kind == chosen} onclick={store.on_click(SessionCommand::SetStepKind(kind))} />
     });
     let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));

@@ -9,7 +9,7 @@ use crate::browser::{is_desk, set_style, shrink_further, shrink_to_fit, use_size
 use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
-use crate::ui::cluster::why::{AnswerButtons, use_answer};
+use crate::ui::cluster::why::{AnswerButtons, SurvivalButton, use_answer};
 use crate::ui::shared::widgets::{caption_html, phrase_html};
 use crate::words::{self, Phrase};
 
@@ -104,7 +104,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             <p ref={line} class="sentence" data-testid="sentence" {onclick}>
                 <>{ for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }</>
                 if awaits_forecast { <span class="forecast-room" data-testid="forecast-room" /> }
-                if has_answer { <AnswerButtons /> }
+                if has_answer { <AnswerButtons /> } else { <SurvivalButton /> }
             </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />
@@ -114,6 +114,9 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
 
 /// What a screen reader says of the caption.
 fn announcement(view: &View) -> Option<Phrase> {
+    if let Some(refusal) = view.refusal_in_caption() {
+        return Some(refusal);
+    }
     if let Some(answer) = view.why.answer() {
         return Some(words::why::spoken(answer));
     }

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::stop::Highlight;
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::story::{Course, Stage};
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 
@@ -109,7 +110,10 @@ pub(super) fn moving(
             flag: MessageFlag::of(&clock.frame, flight),
             lost: None,
             is_waiting: waits(clock, flight),
-            is_aside: is_moot(view, clock, flight) || is_early_commit(view, clock, &flight.packet),
+            is_aside: is_moot(view, clock, flight)
+                || is_early_commit(view, clock, &flight.packet)
+                || is_early_copy(view, clock, flight)
+                || is_late_acknowledgement(view, clock, &flight.packet),
         })
         .filter(|message| {
             if message.is_waiting {
@@ -219,6 +223,35 @@ fn is_early_commit(view: &View, clock: &Clock, packet: &Packet) -> bool {
             .is_some_and(|phase| phase.stage == Stage::Majority),
     };
     is_counting && clock.frame.news(packet) == Some(News::Commit)
+}
+
+/// Whether a copy of an entry has yet to leave, while the step is about the client's request. The next step shows the copies.
+fn is_early_copy(view: &View, clock: &Clock, flight: &InFlightMessage) -> bool {
+    let stage = view
+        .throttled
+        .insight
+        .course_of_story()
+        .and_then(Course::present);
+    let steps_by_phase =
+        !view.playing && view.step_kind.is_none() && view.picture == ViewKind::Cluster;
+    let is_copy = flight.packet.kind == MessageKind::Append && flight.packet.entries > 0;
+    steps_by_phase && stage == Some(Stage::Request) && is_copy && flight.sent_at == clock.now
+}
+
+/// Whether a message acknowledges what its leader has already committed, while the caption is about that write. Steps that go message
+/// by message have a stop for it.
+fn is_late_acknowledgement(view: &View, clock: &Clock, packet: &Packet) -> bool {
+    let is_about_write = view.phase().is_some_and(|phase| {
+        matches!(
+            phase.stage,
+            Stage::Majority | Stage::Answer | Stage::Catalogs
+        )
+    });
+    let is_committed = clock
+        .frame
+        .node(packet.to)
+        .is_some_and(|leader| leader.commit >= packet.index.into());
+    is_about_write && is_committed && is_acknowledgement(view, clock, packet)
 }
 
 /// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use glassraft_base::NodeId;
 use glassraft_component::component;
-use glassraft_reasons::Answer;
+use glassraft_explanation::outcome::Finding;
+use glassraft_reasons::{Answer, about_survival};
 use icondata_lu::LuX;
 use yew::prelude::*;
 
@@ -40,6 +41,37 @@ pub(crate) fn AnswerButtons() -> Html {
             }
             <Button test_id="close-answer" class="close-answer" label={texts::why::close()} icon={LuX} is_icon_only=true
                 onclick={store.on_click(WhyCommand::Close)} />
+        </span>
+    }
+}
+
+/// The button after the outcome of a failover, which shows why the last write has survived it.
+#[component]
+pub(crate) fn SurvivalButton() -> Html {
+    let store = use_store();
+    let failover = use_view(|view| {
+        let outcome = view.outcome()?;
+        let has_survivors = outcome
+            .findings
+            .iter()
+            .any(|found| matches!(found, Finding::Survived(_)));
+        (has_survivors && view.may_ask_why() && view.why.answer().is_none())
+            .then_some((view.runs, outcome.events))
+    });
+    let question = use_memo(failover, |shown| {
+        shown.and_then(|_| store.query(|session| about_survival(session.moment())))
+    });
+    let Some(asked) = (*question).clone() else {
+        return Html::default();
+    };
+    let onclick = store.on(move |event: MouseEvent| {
+        // A click on the rest of a presented caption opens the client's form.
+        event.stop_propagation();
+        WhyCommand::Ask(asked.clone())
+    });
+    html! {
+        <span class="answer-buttons">
+            <Button test_id="why-survived" label={texts::why::title()} {onclick} />
         </span>
     }
 }

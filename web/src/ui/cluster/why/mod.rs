@@ -8,7 +8,7 @@ mod list;
 mod panel;
 mod reason_list;
 
-pub(crate) use answer::{AnswerButtons, has_reason, use_answer};
+pub(crate) use answer::{AnswerButtons, SurvivalButton, has_reason, use_answer};
 pub(crate) use list::{WhyButton, WhyDialog, WhyList, list_key, why_key};
 pub(crate) use panel::WhyQuestions;
 pub(crate) use reason_list::{ReasonList, mark_class};

@@ -30,6 +30,7 @@ pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
             Some(true) => clients::hears_success(voice, *node),
             Some(false) => clients::hears_failure(voice, *node),
         },
+        Caption::ListedMembers { node } => clients::hears_members(*node),
         Caption::RequestFailed {
             node,
             error,

@@ -16,7 +16,8 @@ use crate::cluster::captions::{keyed_writes, stops};
 use crate::model::members_label;
 use crate::shared::names;
 use crate::texts::{
-    Phrase, Piece, Voice, consul, duration, entries, list, outcomes, phrase, redis, zookeeper,
+    Phrase, Piece, Voice, consul, duration, entries, list, outcomes, phrase, redis, situations,
+    zookeeper,
 };
 
 /// More writes than this are counted instead of named.
@@ -117,9 +118,12 @@ fn importance(found: &Finding, outcome: &Outcome) -> Importance {
         | F::TooFewDisks(..)
         | F::FullDisk(_)
         | F::Members(..)
+        | F::LeadsWithoutVote(_)
         | F::Unhealthy => Importance::Standstill,
         F::Writes { .. }
         | F::Wins { .. }
+        | F::Retried(..)
+        | F::Handover(..)
         | F::Acknowledged(_, RedisFate::Undecided(_) | RedisFate::Copied(_))
         | F::Read { .. }
         | F::Unanswered(..)
@@ -129,6 +133,7 @@ fn importance(found: &Finding, outcome: &Outcome) -> Importance {
             Importance::Leader
         }
         F::HeadStart(_)
+        | F::Campaigns(_)
         | F::Majority(_)
         | F::Unreached(..)
         | F::CaughtUp(..)
@@ -145,6 +150,7 @@ fn importance(found: &Finding, outcome: &Outcome) -> Importance {
         | F::Acknowledged(_, RedisFate::Survived(_))
         | F::NotServing(_)
         | F::Minority(_)
+        | F::SameCatalogs(_)
         | F::NothingDiscarded => Importance::Reassurance,
         F::Elections(_) | F::ClientWaits | F::ClientMoved(..) | F::RecentWrites { .. } => {
             Importance::Detail
@@ -161,6 +167,9 @@ fn implies(one: &Finding, other: &Finding) -> bool {
                 fate, is_untold, ..
             },
         ) => *fate == Fate::Committed && !is_untold,
+        (Finding::Retried(retried, _), Finding::Writes { subjects, .. }) => {
+            subjects[..] == *std::slice::from_ref(retried)
+        }
         (Finding::Writes { fate, .. }, Finding::TookOver { leader, .. }) => {
             *fate == Fate::Inherited(*leader)
         }
@@ -247,6 +256,16 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         &Finding::TooFewDisks(leader, Tally { count, of }) => {
             phrase!(outcomes::TooFewDisks, leader, count, of)
         }
+        Finding::Retried(subject, count) => {
+            phrase!(outcomes::Retried, entry = named(subject), count)
+        }
+        Finding::SameCatalogs(running) if running.count == running.of => {
+            situations::all_are_same(running.count)
+        }
+        Finding::SameCatalogs(running) => situations::running_are_same(running.count),
+        Finding::Campaigns(node) => outcomes::campaigns(*node),
+        Finding::LeadsWithoutVote(leader) => outcomes::leads_without_vote(*leader),
+        Finding::Handover(leader, node) => phrase!(outcomes::Handover, leader, node),
         Finding::FullDisk(leader) => outcomes::full_disk(*leader),
         Finding::Survived(writes) => match &writes[..] {
             [] => outcomes::survived_all(voice).into(),

@@ -6,7 +6,7 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
-use glassraft_explanation::story::{Ballots, Content, Silence, Stage};
+use glassraft_explanation::story::{Ballots, Conflict, Content, Silence, Stage};
 use glassraft_world::SystemKind;
 
 use crate::cluster::captions::{keyed_writes, milestones};
@@ -41,7 +41,28 @@ pub fn caption(
         Content::Acknowledgements { leader, quorum } => acknowledgements(voice, *leader, *quorum),
         Content::Success(subject) => phases::success(voice, entry_name(subject)),
         Content::Catalogs(subject) => followers_apply(voice, system, entry_name(subject)),
+        Content::News(subject) => phases::news(entry_name(subject)),
         Content::Series => phases::series(voice).into(),
+
+        // The steps of a repair.
+        &Content::Conflict(Conflict {
+            index,
+            node,
+            term,
+            leader,
+            leaders_term,
+        }) => {
+            phrase!(
+                phases::Conflict,
+                index,
+                node,
+                term,
+                leader,
+                other = leaders_term
+            )
+        }
+        Content::Snapshot { leader, node } => phrase!(phases::Snapshot, leader, node),
+        Content::TwoLeaders { old, new } => phrase!(phases::TwoLeaders, old, new),
 
         // The phases of an election.
         Content::Timers { silence, is_random } => election_timers(voice, *silence, *is_random),

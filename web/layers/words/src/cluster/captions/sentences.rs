@@ -30,6 +30,7 @@ pub(crate) fn sentence(voice: Voice, caption: &Caption) -> Phrase {
         | Caption::RestoredSnapshot { .. } => log::sentence(voice, caption),
         Caption::Requested { .. }
         | Caption::Responded { .. }
+        | Caption::ListedMembers { .. }
         | Caption::RequestFailed { .. }
         | Caption::LeaseExpired { .. }
         | Caption::StartedKeepAlive { .. }

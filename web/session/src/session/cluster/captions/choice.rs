@@ -11,6 +11,7 @@ use glassraft_explanation::stop::{Highlight, Stop};
 use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::RaftStep;
 
+use crate::model::{Notice, PageView};
 use crate::session::view::View;
 use crate::texts::raft_rules;
 use crate::words::rules::explain;
@@ -22,6 +23,9 @@ pub const BROKEN_SHOWN_US: Micros = 1_000_000;
 impl View {
     /// The answer to the user's question, or else what has happened and what follows from it.
     pub fn caption(&self) -> Option<Phrase> {
+        if let Some(refusal) = self.refusal_in_caption() {
+            return Some(refusal);
+        }
         if let Some(answer) = self.why.answer() {
             return Some(words::why::caption(answer));
         }
@@ -41,6 +45,18 @@ impl View {
             return Some(explained);
         }
         self.narration(self.rule_caption())
+    }
+
+    /// Why the lecturer's action was refused. A class reads only the caption, so that says it in place of a notice.
+    pub fn refusal_in_caption(&self) -> Option<Phrase> {
+        let is_free = self.throttled.lesson.is_none() && self.has_outcomes() && !self.shows_slide();
+        if self.page != PageView::Presenting || !is_free {
+            return None;
+        }
+        match self.notice.as_deref()? {
+            Notice::Unavailable(reason) => Some(words::search::unavailable(*reason).into()),
+            other => other.refusal().map(words::failure),
+        }
     }
 
     /// The operations that no order explains, or the moment that helps to explain them. While the programs are paused,
@@ -94,7 +110,7 @@ impl View {
     pub fn present_step(&self) -> Option<&Rc<RaftStep>> {
         let throttled = &self.throttled;
         let step = throttled.step.as_ref()?;
-        if self.outcome().is_some() || self.phase().is_some() {
+        if self.outcome().is_some() || self.phase().is_some() && self.stop().is_none() {
             return None;
         }
         let caption = throttled.caption.as_deref();

@@ -6,7 +6,7 @@ use glassraft_explanation::narration::Caption;
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::roles::Transition;
 use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
-use glassraft_explanation::story::{Stage, Stories, Story, Topic};
+use glassraft_explanation::story::{Course, Stage, Stories, Story, Topic};
 use glassraft_explanation::survival::NoReturn;
 use glassraft_run::{Run, StepKind};
 use glassraft_world::EventId;
@@ -31,8 +31,8 @@ pub struct Insight {
     pub outcome: Option<Rc<Outcome>>,
     /// Whether there is an outcome to skip to.
     pub awaits_outcome: bool,
-    /// The phases that are still to come; `None` if playback does not look ahead.
-    pub coming: Option<Vec<Stage>>,
+    /// The stages since the latest action and those that are still to come; `None` if playback does not look ahead.
+    pub course: Option<Course>,
     /// How each node has come to its role, the latest first.
     pub transitions: Vec<Transition>,
     /// Whether the nodes were started from a table, and none has taken a step since.
@@ -88,7 +88,8 @@ impl Insight {
         };
         let (mut story, mut others) =
             stories.around(outcome.as_ref().map_or(events, |end| end.events));
-        if let (Some(step), Some(newest)) = (&stop, &mut story) {
+        let captioned = stop.as_ref().or_else(|| told.phase.as_ref()?.stop.as_ref());
+        if let (Some(step), Some(newest)) = (captioned, &mut story) {
             turn_to_story_of(step, newest, &mut others);
         }
         Self {
@@ -101,7 +102,7 @@ impl Insight {
             },
             awaits_outcome: (told.awaits_outcome || told.outcome.is_some()) && outcome.is_none(),
             phase: told.phase.clone(),
-            coming: told.coming.clone(),
+            course: told.course.clone(),
             outcome,
             stop,
             shows_table: playback.picture().shows_table(),
@@ -116,8 +117,8 @@ impl Insight {
         }
     }
 
-    /// The phases that are still to come, unless another request overlaps the story's, so that they may belong to either.
-    pub fn coming_in_story(&self) -> Option<&[Stage]> {
+    /// The course, unless it is empty or another request overlaps the story's, so that its stages may belong to either.
+    pub fn course_of_story(&self) -> Option<&Course> {
         let is_request = |story: &&Story| matches!(story.topic, Topic::Write(..) | Topic::Read(_));
         let overlaps = self.story.iter().filter(is_request).any(|shown| {
             self.others
@@ -125,11 +126,9 @@ impl Insight {
                 .filter(is_request)
                 .any(|other| are_concurrent(shown, other))
         });
-        if overlaps {
-            None
-        } else {
-            self.coming.as_deref()
-        }
+        self.course
+            .as_ref()
+            .filter(|course| !overlaps && !course.stages.is_empty())
     }
 }
 

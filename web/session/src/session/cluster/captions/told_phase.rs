@@ -52,6 +52,15 @@ impl ToldPhase {
         })
     }
 
+    /// Whether the caption is that of the stop which ends after this many events.
+    pub(crate) fn is_about_stop_at(&self, events: u64) -> bool {
+        self.phase.content == Content::Stop
+            && self
+                .stop
+                .as_ref()
+                .is_some_and(|stop| stop.events.end == events)
+    }
+
     pub fn caption(&self, voice: Voice, setup: &Setup) -> Phrase {
         let names_keys = self.stop.as_ref().is_some_and(|stop| stop.names_keys);
         let of_sentence = || {

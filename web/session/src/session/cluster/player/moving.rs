@@ -14,9 +14,6 @@ use crate::session::cluster::time::playback::{
 use super::Player;
 use super::work::Work;
 
-/// A step goes to the phases that are told at this speed, whichever speed the user has chosen for playing.
-const PHASES_SPEED: Speed = Speed::Middle;
-
 /// How far to run to a moment in the future.
 const FUTURE_LIMIT: &str = "within 24h";
 
@@ -41,34 +38,19 @@ impl Player {
         Ok(halt)
     }
 
-    /// Goes to the beginning of the next phase that is told at a speed.
-    pub(crate) fn skip_phase(&mut self, speed: Speed) -> Result<(), CommandError> {
-        self.finish_step();
-        let halt = self.drive(|playback, source| playback.skip_phase(source, speed))?;
-        self.report(halt);
-        Ok(())
-    }
-
-    /// Goes to the next phase, or takes a single step where none follows.
-    pub(crate) fn step_to_phase(&mut self, by: StepBy) -> Result<(), CommandError> {
-        let before = self.playback.shown();
-        self.tell(PHASES_SPEED, false);
-        self.playback.begin_stepping();
-        self.skip_phase(PHASES_SPEED)?;
-        if self.playback.shown() == before {
-            self.step(by)
-        } else {
-            Ok(())
+    /// Takes the usual step, or a small one where no phase follows.
+    pub(crate) fn step_to_phase(&mut self, small: StepBy) -> Result<(), CommandError> {
+        match self.drive(Playback::step_to_phase) {
+            Some(end) => self.end_step(end),
+            None => self.step(small),
         }
     }
 
-    /// Goes back to the phase before, or takes a single step back where there is none.
-    pub(crate) fn step_back_to_phase(&mut self, by: StepBy) -> Result<(), CommandError> {
-        self.playback.begin_stepping();
-        if self.drive(|playback, source| playback.return_to_phase(source, PHASES_SPEED)) {
-            Ok(())
-        } else {
-            self.step_back(by)
+    /// Takes the usual step back, or a small one where no phase comes before.
+    pub(crate) fn step_back_to_phase(&mut self, small: StepBy) -> Result<(), CommandError> {
+        match self.drive(Playback::step_back_to_phase) {
+            Some(end) => self.end_step(end),
+            None => self.step_back(small),
         }
     }
 

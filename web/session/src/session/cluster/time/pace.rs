@@ -107,7 +107,7 @@ pub(crate) fn while_news_flies(
 }
 
 /// How long a message takes on the average link, in µs.
-fn mean_flight_us(setup: &Setup) -> f64 {
+pub(crate) fn mean_flight_us(setup: &Setup) -> f64 {
     let latency = setup.network.latency;
     ((latency.min_us + latency.max_us) as f64 / 2.0).max(1.0)
 }

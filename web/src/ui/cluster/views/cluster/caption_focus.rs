@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_explanation::story::Topic;
+use glassraft_explanation::story::{Content, Topic};
 use glassraft_lessons::visible_data::CaptionFocus;
 use glassraft_reasons::{Answer, Question};
 
@@ -25,6 +25,12 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     if let Some(outcome) = view.outcome() {
         return CaptionFocus::of_outcome(outcome, frame);
     }
+    if let Some(Content::Conflict(conflict)) = view.phase().map(|phase| &phase.content) {
+        return CaptionFocus {
+            index: Some(conflict.index),
+            key: None,
+        };
+    }
     let narrated = match &throttled.insight.phase {
         Some(told) => told.sentence.as_ref(),
         None if view.stop().is_some() => None,
@@ -45,10 +51,10 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
 fn focus_of_answer(answer: &Answer) -> CaptionFocus {
     let newest = answer.entries.iter().map(|(_, index)| *index).max();
     let (index, key) = match &answer.question {
-        Question::Entry { index, .. } => (Some(*index), None),
+        Question::Entry { index, .. } | Question::Survival(index) => (Some(*index), None),
         Question::Value { key, .. } => (newest, Some(Rc::from(&key[..]))),
         Question::Request(_) => (newest, None),
-        Question::Leader | Question::Vote(_) => (None, None),
+        Question::Leader | Question::Vote(_) | Question::Timer(_) => (None, None),
     };
     CaptionFocus { index, key }
 }

@@ -72,6 +72,7 @@ impl CardHead<'_> {
         Some(html! {
             <g aria-hidden="true">
                 <path class="head-fill" d={outline(area)} />
+                if self.look.state.is_down() { <path class="draining" d={outline(area)} /> }
                 <path class="card-line" d={format!("M{} {}h{}", px(area.x), px(area.bottom()), px(area.width))} />
             </g>
         })

@@ -79,7 +79,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
         Freshness::New => "new",
         Freshness::Old => "old",
     };
-    // “Missing” needs no tag.
+    // “Not yet” needs no tag.
     let tag = (value.freshness == Freshness::Old && (!value.is_absent || value.source.is_some()))
         .then(texts::views::old);
     // The tag takes the place of the entry's number.

@@ -121,7 +121,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     }
 }
 
-fn card_height(layout: &Layout, row: &Row) -> f64 {
+pub(super) fn card_height(layout: &Layout, row: &Row) -> f64 {
     let end = if layout.has_catalogs {
         row.end
     } else {
@@ -149,7 +149,18 @@ fn log(
 ) -> Html {
     let width = column - 2.0 * inset(column);
     let longest = shared.longest;
-    let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
+    let in_snapshot = node
+        .cells
+        .iter()
+        .map_while(Option::as_ref)
+        .take_while(|cell| cell.is_in_snapshot())
+        .count();
+    let cells = props.content.rows.iter().zip(&node.cells).enumerate().map(|(place, (own_row, cell))| {
+        // A snapshot is one block, which the last of its rows draws.
+        if place + 1 < in_snapshot {
+            return html! { <g key={*own_row.indexes.end()} class="in-snapshot" data-index={own_row.indexes.end().to_string()} /> };
+        }
+        let row = &if place + 1 == in_snapshot { own_row.up_to_top() } else { own_row.clone() };
         let is_here = |(at, index): &(NodeId, u64)| *at == node.node && row.indexes.contains(index);
         let is_compared = shared.answer.is_none() && props.compared.iter().any(is_here);
         let is_asked_about = shared.answer.as_ref().is_some_and(|answer| answer.entries.iter().any(is_here));

@@ -78,6 +78,20 @@ fn use_has_arrived(index: u64, cell: Option<&Cell>) -> bool {
     cell.is_some() && *empty_row == Some(index)
 }
 
+/// The term of the entry that the present one has replaced while the row was in sight.
+#[hook]
+fn use_replaced_term(cell: Option<&Cell>) -> Option<u64> {
+    let seen = use_mut_ref(|| (None::<u64>, None::<u64>));
+    let (last, replaced) = &mut *seen.borrow_mut();
+    let term = cell.and_then(|own| *own.terms.last()?);
+    if term != *last {
+        // Going back in time brings an entry of an earlier term, which pushes nothing out.
+        *replaced = last.filter(|old| term > Some(*old));
+        *last = term;
+    }
+    *replaced
+}
+
 #[component]
 pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let row = &props.row;
@@ -86,6 +100,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let first = *row.indexes.start();
     let index = *row.indexes.end();
     let has_arrived = use_has_arrived(index, props.cell.as_ref());
+    let replaced = use_replaced_term(props.cell.as_ref());
     let (y, height) = row.boxes();
     let radius = height.min(30.0) / 5.0;
     let part = |class: &'static str, x: f64| {
@@ -139,6 +154,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if props.is_pointed { { frame("pointed-at") } }
             if props.is_compared { { frame("compared") } }
             if props.is_asked_about { { frame("asked-about") } }
+            if first == index && let Some(old) = replaced { <g class={term_class(old)}>{ part("pushed-out", 0.0) }</g> }
             if has_arrived { { sliding_copy(Area { x: 0.0, y, width, height }, props.below_wires + y) } }
         </g>
     }

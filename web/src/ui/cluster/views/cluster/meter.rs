@@ -9,7 +9,6 @@ use glassraft_component::component;
 use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;
-use glassraft_reasons::Question;
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -88,8 +87,8 @@ fn draw(
     };
     let mut label = status.and_then(|own| {
         let ask = own
-            .is_about_election()
-            .then(|| store.on_click(WhyCommand::Ask(Question::Vote(node))));
+            .question(node)
+            .map(|question| store.on_click(WhyCommand::Ask(question)));
         status_label::draw(own, fault, node, measures, below_meter, ask)
     });
     let meter = count.and_then(|Count { class: [kind, colour], index, question, forms }| {

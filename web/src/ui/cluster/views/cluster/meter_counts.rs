@@ -120,6 +120,11 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     let mut forms =
         Vec::from_iter((is_joint || is_older).then(|| [&full[..], &title, &committed].concat()));
     forms.extend((meter.is_green && !is_joint).then(|| [&named[..], &committed].concat()));
+    // The commit matters more than the name of its entry, which stands out in the log.
+    let brief = boxes_with_tally(&meter.configuration, &meter.nodes, &|_| {
+        committed[0].clone()
+    });
+    forms.extend((meter.is_green && !is_joint).then_some(brief));
     forms.push([&full[..], &title].concat());
     if is_joint {
         forms.push([full, vec![Part::Text(format!("#{}", meter.index), "name")]].concat());

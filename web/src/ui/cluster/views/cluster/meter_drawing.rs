@@ -127,6 +127,10 @@ impl Boxes {
 
 /// The parts one below the other, unless their letters would be too small.
 fn draw_form(measures: &Measures, form: &[Part], boxes: Boxes, room: Area) -> Option<Html> {
+    if boxes == Boxes::Absent && matches!(form, [Part::Boxes(..), Part::Text(_, "verdict")]) {
+        // Nothing would say how many nodes count.
+        return None;
+    }
     let sizes: Vec<_> = form
         .iter()
         .map(|part| boxes.measure(part, room.width))

@@ -91,7 +91,10 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let has_ended = index <= leader.commit
         && (view.outcome().is_some()
             || stop.is_none() && has_read_since()
-            || view.phase().is_some_and(|phase| phase.stage == Stage::Rest));
+            || view.phase().is_some_and(|phase| {
+                matches!(phase.stage, Stage::Rest | Stage::Restart | Stage::Repair)
+                    && stop.is_none()
+            }));
     if is_done
         || has_ended
         || voters.all(|voter| *voter == node)

@@ -39,6 +39,7 @@ mod layout_needs;
 mod leases;
 mod legend;
 mod log;
+mod majorities;
 mod measures;
 mod member_health;
 mod mesh;

@@ -34,6 +34,7 @@ use super::first_click::FirstClick;
 use super::invitation::InvitationLabel;
 use super::layout::Layout;
 use super::leases::Leases;
+use super::majorities::{TwoMajorities, majorities_of};
 use super::member_health::MemberHealth;
 use super::meter::Meters;
 use super::network::Band;
@@ -98,6 +99,8 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     });
     let fitted = use_answer().map(|answer| (Fit::of(&answer, layout), answer));
     let detail = fitted.as_ref().map(|(fit, _)| fit.detail);
+    let survival = use_answer().filter(|answer| majorities_of(answer).is_some());
+    let is_paused = use_view(|view| !view.playing);
     let real_cluster = use_view(|view| view.report().cloned());
     let width = layout.size.width;
     let height = layout.size.height;
@@ -109,6 +112,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let class = classes!(
         glides.then_some("glides"),
         is_asking.then_some("open-question"),
+        is_paused.then_some("paused"),
         (!has_roles).then_some("without-roles"),
         named.hides_terms.then_some("without-terms")
     );
@@ -117,8 +121,12 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             if has_roles {
                 <g>{ each_node(&|node| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} /> }) }</g>
             }
-            <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
-                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
+            if let Some(answer) = survival {
+                <TwoMajorities layout={Rc::clone(layout)} {answer} />
+            } else {
+                <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
+                    on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
+            }
             <StrayMessages layout={Rc::clone(layout)} />
             if props.is_usable {
                 <FirstClick layout={Rc::clone(layout)} />

@@ -1,12 +1,13 @@
 //! What the label between a node and its log says: its part in an election, and what is wrong with its machine.
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_explanation::story::{Stage, StoryEvent};
+use glassraft_explanation::story::{Conflict, Content, Stage, StoryEvent};
+use glassraft_reasons::Question;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::View;
-use crate::texts::{Phrase, numbers::seconds, status};
+use crate::texts::{Phrase, numbers::seconds, phrase, status};
 use crate::ui::cluster::views::timer_arc;
 
 /// Heartbeats are overdue once a node has missed this many.
@@ -27,6 +28,8 @@ pub(super) enum Status {
     StoresVote(NodeId),
     /// The node has refused this candidate, because its own log is more up-to-date.
     Refused(NodeId),
+    /// The node has an entry that the message which is about to arrive contradicts.
+    Conflicts(Conflict),
     FullDisk,
     SlowDisk,
     FastClock,
@@ -35,6 +38,9 @@ pub(super) enum Status {
 
 impl Status {
     pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
+        if let Some(conflict) = shown_conflict(view).filter(|conflict| conflict.node == node.node) {
+            return Some(Self::Conflicts(conflict));
+        }
         let takes_part =
             node.state != NodeState::Removed && view.setup.system != SystemKind::Maelstrom;
         takes_part
@@ -141,6 +147,12 @@ impl Status {
             Self::Refused(candidate) => {
                 (status::refused(candidate), format!("✕ {candidate}").into())
             }
+            Self::Conflicts(Conflict {
+                term, leaders_term, ..
+            }) => (
+                phrase!(status::Conflicts, term, other = leaders_term),
+                format!("{term} ≠ {leaders_term}").into(),
+            ),
             Self::FullDisk => (status::full_disk().into(), status::full().into()),
             Self::SlowDisk => (status::slow_disk().into(), status::slow().into()),
             Self::FastClock => (status::fast_clock().into(), status::clock().into()),
@@ -149,16 +161,19 @@ impl Status {
         [long.text(), short.text()]
     }
 
-    /// Whether the label is about the node's part in an election, and not about its machine.
-    pub(super) fn is_about_election(self) -> bool {
-        matches!(
-            self,
-            Self::Waits { .. }
-                | Self::VotedForItself
-                | Self::VotedFor(_)
-                | Self::StoresVote(_)
-                | Self::Refused(_)
-        )
+    /// What a click on the label of a node asks.
+    pub(super) fn question(self, node: NodeId) -> Option<Question> {
+        match self {
+            Self::Waits { .. } => Some(Question::Timer(node)),
+            Self::VotedForItself | Self::VotedFor(_) | Self::StoresVote(_) | Self::Refused(_) => {
+                Some(Question::Vote(node))
+            }
+            Self::Conflicts(conflict) => Some(Question::Entry {
+                index: conflict.index,
+                term: Some(conflict.term),
+            }),
+            Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => None,
+        }
     }
 
     pub(super) fn class(self) -> &'static str {
@@ -167,7 +182,7 @@ impl Status {
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
             Self::StoresVote(_) => "voted storing",
-            Self::Refused(_) => "trouble refused",
+            Self::Refused(_) | Self::Conflicts(_) => "trouble refused",
             Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }
     }
@@ -254,8 +269,25 @@ fn refused_candidate(view: &View, voter: &NodeFrame) -> Option<NodeId> {
         })
 }
 
-/// The last entries of the voters that have refused a candidate, and of those candidates.
+fn shown_conflict(view: &View) -> Option<Conflict> {
+    match view.phase()?.content {
+        Content::Conflict(conflict) => Some(conflict),
+        _ => None,
+    }
+}
+
+/// The two entries of the conflict that the caption is about, or else the last entries of the voters that have refused a candidate and
+/// of those candidates.
 pub(super) fn compared_entries(view: &View) -> Vec<(NodeId, u64)> {
+    if let Some(Conflict {
+        index,
+        node,
+        leader,
+        ..
+    }) = shown_conflict(view)
+    {
+        return vec![(node, index), (leader, index)];
+    }
     let pairs = view
         .frame
         .nodes

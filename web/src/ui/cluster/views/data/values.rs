@@ -289,7 +289,7 @@ fn blank_value(
         (false, ..) => node
             .has_lock(key)
             .map_or(texts::views::empty(), words::views::locked),
-        (true, None, Freshness::Old) => texts::catalog::missing(),
+        (true, None, Freshness::Old) => texts::catalog::not_yet(),
         (true, ..) => words::views::absent(source.is_some()),
     };
     ShownValue {

@@ -4,12 +4,13 @@
 //! [`Directions`], and what is left to do in turn is returned as a [`Halt`] or a [`StepEnd`].
 //!
 //! - this file: jumps to another moment;
-//! - `stepping.rs` and `outcomes.rs`: steps to the next or the previous event, which `step_animation.rs` animates, and to an outcome;
+//! - `phase_steps.rs`: the usual step, which goes to the still of the next phase, and which `step_animation.rs` animates;
+//! - `stepping.rs` and `outcomes.rs`: smaller steps to the next or the previous event, and skipping to an outcome;
 //! - `advancing.rs`: running on to a step that has yet to happen, along with the console's commands;
 //! - `schedule.rs`: the phases and outcomes of the run, including those that a copy has found ahead of it;
 //! - `telling.rs`: which of them is the caption, which `told.rs` holds;
 //! - `playing.rs`: moving on in real time, so that each phase lasts until its caption has been read;
-//! - `phases.rs` and `holding.rs`: moving from phase to phase, and stopping at each outcome, as a lecturer does.
+//! - `holding.rs`: stopping at each outcome, as a lecturer does.
 
 mod advancing;
 mod directions;
@@ -17,7 +18,7 @@ mod first_step_of_write;
 mod hold;
 mod holding;
 mod outcomes;
-mod phases;
+mod phase_steps;
 mod playing;
 mod schedule;
 mod step_animation;
@@ -132,11 +133,12 @@ impl Playback {
     /// The last event, if no time has passed since. `None` in a video or a played phase, which pass such moments without stopping at them.
     pub(crate) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
-        if self.now() != self.frame().at
-            || self.is_filmed
-            || self.told.phase.is_some()
-            || self.told.was_played
-        {
+        let is_in_phase = self
+            .told
+            .phase
+            .as_ref()
+            .is_some_and(|told| !told.is_about_stop_at(self.frame().events));
+        if self.now() != self.frame().at || self.is_filmed || is_in_phase || self.told.was_played {
             return None;
         }
         last

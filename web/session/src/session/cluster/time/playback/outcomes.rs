@@ -203,7 +203,7 @@ impl Playback {
     }
 
     /// Shows the state after all events of an instant, but not as their stop.
-    fn show_just_after(&mut self, source: &mut Source<'_>, at: Micros) {
+    pub(super) fn show_just_after(&mut self, source: &mut Source<'_>, at: Micros) {
         if source.branches.run().now() <= at && !source.directions.is_followed {
             source
                 .console

@@ -43,7 +43,7 @@ pub(crate) enum Halt {
     AtViolation,
 }
 
-pub(super) type Played = Result<Option<Halt>, CommandError>;
+type Played = Result<Option<Halt>, CommandError>;
 
 impl Playback {
     /// Plays for `passed_ms` of real time. Later frames do not make up for the time that is lost once `over_budget` returns `true`.
@@ -108,7 +108,7 @@ impl Playback {
 
     /// Whether the coming phases are wanted but not known yet, so that even a paused run needs another frame.
     pub(crate) fn needs_to_look_ahead(&self, branches: &Branches) -> bool {
-        self.told.coming.is_some() && self.schedule.horizon(branches, self.shown()).is_none()
+        self.told.course.is_some() && self.schedule.horizon(branches, self.shown()).is_none()
     }
 
     /// Whether time passes for the console's commands though the run is paused.
@@ -225,7 +225,7 @@ impl Playback {
     }
 
     /// The time at which another caption is due. If looking ahead has found none yet, this is the time that it has reached.
-    pub(super) fn end_of_caption(&self, source: &Source<'_>, speed: Speed) -> Option<Micros> {
+    fn end_of_caption(&self, source: &Source<'_>, speed: Speed) -> Option<Micros> {
         let horizon = self.schedule.horizon(source.branches, self.shown())?;
         match self.next_caption_at(source.branches, source.directions, speed) {
             Some(at) if at <= horizon => Some(at),
@@ -306,7 +306,7 @@ impl Playback {
     }
 
     /// Moves on to a time, or until a wait ends or the run has to pause.
-    pub(super) fn move_to(
+    fn move_to(
         &mut self,
         source: &mut Source<'_>,
         at: Micros,

@@ -4,7 +4,7 @@ use std::cell::{Ref, RefCell, RefMut};
 
 use glassraft_base::Micros;
 use glassraft_explanation::story::{LookAhead, Stories};
-use glassraft_run::{BranchId, Branches, Run};
+use glassraft_run::{BranchId, Branches, Run, Trace};
 use glassraft_share::Position;
 
 /// Reads the stories of a run on demand. It follows a change of branch and each new action, but another run
@@ -53,6 +53,20 @@ impl Schedule {
                 .as_ref()
                 .map_or(&known.recorded, LookAhead::stories)
         })
+    }
+
+    /// Looks at the stories that reach furthest, together with the events from which they were read.
+    pub(super) fn with_future<T>(
+        &self,
+        branches: &Branches,
+        events: u64,
+        look: impl FnOnce(&Stories, &Trace) -> T,
+    ) -> T {
+        let known = self.known(branches.active(), branches.run(), events);
+        match &known.ahead {
+            Some(ahead) => look(ahead.stories(), ahead.trace()),
+            None => look(&known.recorded, branches.run().trace()),
+        }
     }
 
     /// The time up to which the future of a moment is known, if playback has looked as far ahead from there as it is going to.

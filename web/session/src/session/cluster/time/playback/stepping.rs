@@ -1,4 +1,4 @@
-//! Finds the next or the previous step, and animates the way there.
+//! Finds the next or the previous event of a kind, and animates the way there.
 
 use glassraft_base::Micros;
 
@@ -195,19 +195,26 @@ impl Playback {
     }
 
     /// Starts the animation of a step. If there is nothing to animate, or the user prefers less motion, the end is shown at once.
-    fn start_glide(&mut self, source: &mut Source<'_>, target: GlideTarget) -> StepEnd {
-        let events = match target {
-            GlideTarget::Forward(_, id) => id.0 + 1,
-            GlideTarget::Back(_, events) => events,
+    pub(super) fn start_glide(&mut self, source: &mut Source<'_>, target: GlideTarget) -> StepEnd {
+        let time_after = |events: u64| {
+            Some(
+                source
+                    .branches
+                    .run()
+                    .trace()
+                    .get(EventId(events.checked_sub(1)?))?
+                    .at,
+            )
         };
-        let last = events.checked_sub(1).map(EventId);
-        let to = last
-            .and_then(|id| source.branches.run().trace().get(id))
-            .map(|event| event.at);
+        let to = match &target {
+            GlideTarget::Still(destination) => Some(destination.at()),
+            GlideTarget::Forward(_, id) => time_after(id.0 + 1),
+            GlideTarget::Back(_, events) => time_after(*events),
+        };
         let is_animated = cfg!(target_family = "wasm") && !browser::prefers_reduced_motion();
         match to.filter(|at| *at != self.now() && is_animated) {
             Some(at) => {
-                self.animate(at, target);
+                self.animate(source.branches.run(), at, target);
                 StepEnd::Nothing
             }
             None => self.show_end_of_step(source, target),
@@ -215,8 +222,13 @@ impl Playback {
     }
 
     /// Starts the animation from the shown moment to a time.
-    pub(super) fn animate(&mut self, to: Micros, target: GlideTarget) {
-        self.glide = Some(Glide::new((self.frame().clone(), self.now()), to, target));
+    pub(super) fn animate(&mut self, run: &Run, to: Micros, target: GlideTarget) {
+        self.glide = Some(Glide::new(
+            run,
+            (self.frame().clone(), self.now()),
+            to,
+            target,
+        ));
     }
 
     /// Shows the next moment of the animation, or its end.
@@ -247,6 +259,10 @@ impl Playback {
 
     fn show_end_of_step(&mut self, source: &mut Source<'_>, target: GlideTarget) -> StepEnd {
         let (by, id) = match target {
+            GlideTarget::Still(destination) => {
+                self.show_destination(source, destination);
+                return StepEnd::Nothing;
+            }
             GlideTarget::Forward(by, id) => (by, id),
             GlideTarget::Back(by, events) => return StepEnd::GoBackTo(events, by),
         };

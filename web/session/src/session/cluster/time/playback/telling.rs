@@ -8,7 +8,7 @@ use glassraft_base::Micros;
 use glassraft_explanation::narration::writes_need_keys;
 use glassraft_explanation::outcome::{Fate, Finding, Outcome};
 use glassraft_explanation::stop::stop_of;
-use glassraft_explanation::story::{Phase, Rank, Stage, Stories};
+use glassraft_explanation::story::{Course, Phase, Rank, Stage, Stories};
 use glassraft_run::{Branches, Run};
 use glassraft_world::{EventId, SystemKind};
 
@@ -21,9 +21,6 @@ use super::{Directions, Playback, Told};
 
 /// The least time for the timers and for the votes, which are worth watching however short their captions are, in ms.
 const ELECTION_MS: f64 = 3_200.0;
-
-/// How many of the coming phases are named.
-const MAX_COMING: usize = 5;
 
 impl Playback {
     /// Brings the caption up to date with the shown moment, from which the run moves on at a speed or at which it stands still.
@@ -61,7 +58,7 @@ impl Playback {
         }
         self.told.awaits_outcome = self.awaits_outcome(branches, directions)
             || holding.is_some() && self.told.outcome.is_none();
-        self.told.coming = self.coming(branches, directions, speed);
+        self.told.course = self.course(branches, directions, speed);
         self.told.moment = Some(shown);
         self.told.was_played |= is_moving;
     }
@@ -140,65 +137,22 @@ impl Playback {
             .min()
     }
 
-    /// The time of the latest phase or outcome before the shown time, if the run is told in phases.
-    pub(super) fn previous_caption_at(
-        &self,
-        branches: &Branches,
-        directions: &Directions,
-        speed: Speed,
-    ) -> Option<Micros> {
-        self.coming(branches, directions, speed)?;
-        let shown = self.shown();
-        let selection = self.selection(branches, directions, speed);
-        let stories = self.schedule.stories(branches, shown.events);
-        let mut begun = stories.phases().until(shown.events, shown.at);
-        let phase = begun.find(|phase| phase.at < shown.at && selection.includes(&stories, phase));
-        let is_own = |outcome: &&Rc<Outcome>| {
-            selection
-                .first_own_event
-                .is_some_and(|first| outcome.events > first)
-        };
-        let outcome = stories
-            .outcomes()
-            .all()
-            .filter(is_own)
-            .rfind(|outcome| outcome.at < shown.at);
-        phase.map(|it| it.at).max(outcome.map(|it| it.at))
-    }
-
-    /// The stages of the phases up to the next outcome, rest or recorded action. A script keeps them to itself.
-    fn coming(
-        &self,
-        branches: &Branches,
-        directions: &Directions,
-        speed: Speed,
-    ) -> Option<Vec<Stage>> {
+    /// The stages from the latest action up to its outcome or the next recorded action. A script keeps them to itself.
+    fn course(&self, branches: &Branches, directions: &Directions, speed: Speed) -> Option<Course> {
         let has_phases = branches.run().setup().system != SystemKind::Maelstrom;
         let is_free = directions.script.is_none() && !self.is_filmed;
         if !has_phases || !is_free || !self.waits_for_captions(branches, directions, speed) {
             return None;
         }
         let shown = self.shown();
-        let Some(horizon) = self.schedule.horizon(branches, shown) else {
-            return Some(Vec::new());
-        };
-        let selection = self.selection(branches, directions, speed);
+        let selection = Selection::of_steps(directions);
         let stories = self.schedule.stories(branches, shown.events);
-        let end = selection
-            .next_outcome_at(&stories, shown.at)
-            .unwrap_or(horizon);
-        let mut stages: Vec<Stage> = stories
-            .phases()
-            .after(shown.events, shown.at)
-            .filter(|phase| selection.includes(&stories, phase))
-            .take_while(|phase| {
-                phase.at <= end && phase.is_part_of_story() && phase.rank != Rank::Action
-            })
-            .map(|phase| phase.stage)
-            .collect();
-        stages.dedup();
-        stages.truncate(MAX_COMING);
-        Some(stages)
+        let is_told = |phase: &Phase| selection.includes(&stories, phase);
+        Some(
+            stories
+                .phases()
+                .course(shown.events, shown.at, stories.outcomes(), is_told),
+        )
     }
 
     fn selection(&self, branches: &Branches, directions: &Directions, speed: Speed) -> Selection {
@@ -294,7 +248,7 @@ impl Playback {
 }
 
 /// Which phases and outcomes are told.
-struct Selection {
+pub(super) struct Selection {
     /// Whether the speed leaves time for the steps on the way.
     has_details: bool,
     /// The event after which stories have outcomes.
@@ -302,8 +256,16 @@ struct Selection {
 }
 
 impl Selection {
+    /// The selection of the steps and of the panel, which is the same at every speed.
+    pub(super) fn of_steps(directions: &Directions) -> Self {
+        Self {
+            has_details: true,
+            first_own_event: directions.first_own_event,
+        }
+    }
+
     /// Whether a phase is told. It is not while an outcome holds, and an outcome that is still to come replaces the phase of rest.
-    fn includes(&self, stories: &Stories, phase: &Phase) -> bool {
+    pub(super) fn includes(&self, stories: &Stories, phase: &Phase) -> bool {
         let outcomes = stories.outcomes();
         let gives_way = self
             .first_own_event
@@ -313,7 +275,13 @@ impl Selection {
         (self.has_details || phase.rank != Rank::Detail) && !gives_way
     }
 
-    fn next_outcome_at(&self, stories: &Stories, now: Micros) -> Option<Micros> {
+    pub(super) fn previous_outcome_at(&self, stories: &Stories, now: Micros) -> Option<Micros> {
+        let first = self.first_own_event?;
+        let latest = stories.outcomes().all().rfind(|outcome| outcome.at < now)?;
+        (latest.events > first).then_some(latest.at)
+    }
+
+    pub(super) fn next_outcome_at(&self, stories: &Stories, now: Micros) -> Option<Micros> {
         let first = self.first_own_event?;
         let later = stories
             .outcomes()

@@ -89,7 +89,17 @@ impl Bench {
             frames += 1;
         }
         self.tell(false);
-        (self.playback.told().coming.clone().unwrap(), frames)
+        (self.known_to_come(), frames)
+    }
+
+    fn known_to_come(&self) -> Vec<Stage> {
+        self.playback
+            .told()
+            .course
+            .as_ref()
+            .unwrap()
+            .coming()
+            .collect()
     }
 }
 
@@ -98,7 +108,7 @@ fn the_coming_phases_are_found_over_several_frames_while_the_run_stays_where_it_
     let mut bench = Bench::new();
     bench.submit("kill leader");
     let shown = bench.playback.shown();
-    assert_eq!(bench.playback.told().coming, Some(Vec::new()));
+    assert!(!bench.known_to_come().contains(&Stage::Winner));
     let (coming, frames) = bench.coming();
     assert_eq!(coming, FAILOVER);
     assert!(frames > 1);
@@ -135,19 +145,19 @@ fn the_run_is_never_ahead_of_the_picture_with_or_without_a_budget() {
 }
 
 #[test]
-fn skipping_goes_from_phase_to_phase_and_ends_at_the_outcome() {
+fn steps_go_from_phase_to_phase_and_end_at_the_outcome() {
     let mut bench = Bench::new();
     bench.submit("kill leader");
     let stages = [(); 6].map(|()| {
-        bench
-            .with_source(|playback, source| playback.skip_phase(source, Speed::default()))
-            .unwrap();
+        bench.with_source(Playback::step_to_phase).unwrap();
         bench.tell(false);
         bench.stage()
     });
-    assert_eq!(stages[..4], FAILOVER.map(Some));
+    let [timers, candidate, votes, winner] = FAILOVER.map(Some);
+    assert_eq!(stages, [timers, candidate, votes, votes, winner, None]);
     let outcome = bench.playback.told().outcome.as_ref().unwrap();
     assert_eq!(bench.playback.now(), outcome.at);
+    assert_eq!(bench.branches.run().now(), outcome.at);
 }
 
 #[test]
@@ -170,7 +180,7 @@ fn a_script_halts_at_its_stop_and_names_no_coming_phase() {
     };
     let halt = (0..1_000).find_map(|_| bench.play_frame(true));
     assert_eq!((halt, bench.playback.shown()), (Some(Halt::AtStop), stop));
-    assert_eq!(bench.playback.told().coming, None);
+    assert_eq!(bench.playback.told().course, None);
 }
 
 #[test]
@@ -178,7 +188,7 @@ fn a_live_cluster_is_not_looked_ahead_of() {
     let mut bench = Bench::new();
     bench.directions.is_followed = true;
     bench.submit("kill leader");
-    assert_eq!(bench.playback.told().coming, None);
+    assert_eq!(bench.playback.told().course, None);
     assert!(!bench.playback.needs_to_look_ahead(&bench.branches));
 }
 
@@ -191,7 +201,7 @@ fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
         .playback
         .show_frame(run, run.frame_at(0).unwrap(), Some(0));
     let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
-    bench.playback.animate(newest.at, target);
+    bench.playback.animate(run, newest.at, target);
     bench.with_source(|playback, source| playback.continue_glide(source, 100.0));
     assert!((1..newest.at).contains(&bench.playback.shown().at));
     assert!(!bench.playback.is_live());

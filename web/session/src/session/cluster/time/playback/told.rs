@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_explanation::outcome::Outcome;
-use glassraft_explanation::story::{Phase, Stage};
+use glassraft_explanation::story::{Course, Phase};
 use glassraft_share::Position;
 
 use crate::session::cluster::captions::told_phase::ToldPhase;
@@ -16,8 +16,8 @@ pub(crate) struct Told {
     pub(crate) outcome: Option<Rc<Outcome>>,
     /// Whether an outcome is still to come.
     pub(crate) awaits_outcome: bool,
-    /// The phases of the story that are still to come, as far as they are known; `None` where playback does not look ahead.
-    pub(crate) coming: Option<Vec<Stage>>,
+    /// The stages since the latest action and those that are still to come; `None` where playback does not look ahead.
+    pub(crate) course: Option<Course>,
     /// The latest phase that has begun. It differs from `phase` if it has the same words, or if an outcome has followed.
     pub(super) latest: Option<Phase>,
     /// How much longer the caption needs to be read, in ms of real time.

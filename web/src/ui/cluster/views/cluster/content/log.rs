@@ -34,6 +34,13 @@ pub(in crate::ui::cluster::views) struct Cell {
     pub(in crate::ui::cluster::views) doomed: bool,
 }
 
+impl Cell {
+    /// Whether a snapshot has replaced all of the cell's entries.
+    pub(in crate::ui::cluster::views) fn is_in_snapshot(&self) -> bool {
+        self.terms == [None]
+    }
+}
+
 /// What a node has in a row; `None` if its log ends before the row.
 pub(super) fn cell(
     frame: &Frame,
@@ -51,6 +58,11 @@ pub(super) fn cell(
         _ if count < of => described(&[
             &phrase!(texts::views::SomeEntries, count, of).text(),
             &format!("{count}/{of}"),
+        ]),
+        None if end + 1 == node.first_index => described(&[
+            &texts::views::snapshot_of(end).text(),
+            &texts::views::snapshot_briefly(end).text(),
+            texts::logs_view::snapshot(),
         ]),
         None => described(&[texts::logs_view::snapshot()]),
         Some(_) if count > 1 => {

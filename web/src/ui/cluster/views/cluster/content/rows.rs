@@ -15,6 +15,8 @@ use super::super::measures::{LETTERS_IN_ROW, Measures};
 const LOWEST_EM: f64 = 1.2;
 const BAND_EM: f64 = 0.35;
 
+/// The largest gap between the boxes of two rows.
+const MAX_GAP_PX: f64 = 6.0;
 /// Sums of heights are compared with this tolerance.
 const ROUNDING_PX: f64 = 0.01;
 
@@ -29,9 +31,19 @@ pub(in crate::ui::cluster::views) struct LogRow {
 }
 
 impl LogRow {
+    /// This row together with all above it.
+    pub(in crate::ui::cluster::views) fn up_to_top(&self) -> Self {
+        Self {
+            indexes: 1..=*self.indexes.end(),
+            y: 0.0,
+            height: self.y + self.height,
+            font: self.font,
+        }
+    }
+
     /// The top and the height of the row's boxes, which leave a gap to those of the next row.
     pub(in crate::ui::cluster::views) fn boxes(&self) -> (f64, f64) {
-        let gap = (self.height * 0.12).max(1.5);
+        let gap = (self.height * 0.12).clamp(1.5, MAX_GAP_PX);
         (self.y + gap / 2.0, (self.height - gap).max(0.0))
     }
 }

@@ -21,6 +21,7 @@ use crate::words::{self, ClientStatus};
 
 use super::super::layout::{Layout, Row};
 use super::super::measures::corner;
+use super::client_label::ClientLabel;
 use super::message_label::request;
 use super::routing::Routes;
 use super::wire_drawing::path;
@@ -61,6 +62,11 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         };
         client::all(view).into_iter().map(with_request).collect()
     });
+    let label = use_view(|view| {
+        client::all(view)
+            .iter()
+            .find_map(|at| Some((at.node, ClientLabel::of(view, at)?)))
+    });
     // A lesson shows a client only once it has introduced one, and the clients of a real cluster are unknown.
     let awaits_user = use_view(|view| view.throttled.lesson.is_none() && view.report().is_none());
     let mut boxed = Vec::new();
@@ -80,7 +86,7 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         );
         let boxes = stack(&of_user, voice, layout, row);
         boxed.extend(boxes.iter().map(|own| own.client.node));
-        drawn.push(html! { <g>{ wires(&boxes, layout, routes, row) }<>{ for boxes.iter().map(ClientBox::draw) }</></g> });
+        drawn.push(html! { <g>{ wires(&boxes, label.as_ref(), layout, routes, row) }<>{ for boxes.iter().map(ClientBox::draw) }</></g> });
     }
     let marks = clients
         .iter()
@@ -304,8 +310,15 @@ impl<'a> ClientBox<'a> {
     }
 }
 
-/// The wires from the boxes to their nodes. The wire to a node that a client has just left stays as a broken line.
-fn wires(boxes: &[ClientBox<'_>], layout: &Layout, routes: &Routes, row: usize) -> Option<Html> {
+/// The wires from the boxes to their nodes. The wire to a node that a client has just left stays as a broken line. `label` is what
+/// travels, with the index of the client's node.
+fn wires(
+    boxes: &[ClientBox<'_>],
+    label: Option<&(usize, ClientLabel)>,
+    layout: &Layout,
+    routes: &Routes,
+    row: usize,
+) -> Option<Html> {
     let top = boxes.first()?.area;
     let port = |node: usize| {
         let column = layout.columns.get(node).filter(|own| own.row == row)?;
@@ -335,10 +348,23 @@ fn wires(boxes: &[ClientBox<'_>], layout: &Layout, routes: &Routes, row: usize) 
         points.extend([Point::new(end.x, y), *end]);
         path(&points)
     };
+    let labelled = label.and_then(|(node, own)| {
+        if y + layout.measures.message_height() / 2.0 > top.y {
+            // The boxes have risen into the band, so the label would cover one.
+            return None;
+        }
+        let client = boxes.iter().find(|it| it.client.node == *node)?.client;
+        Some(own.draw(
+            Point::new(top.middle().x, y),
+            port(client.server)?.x,
+            &layout.measures,
+        ))
+    });
     Some(html! {
         <g>
             { for former.iter().map(|end| html! { <path class="client-line former" data-testid="client-trail" d={wire(end)} /> }) }
             { for present.iter().map(|end| html! { <path class="client-line" d={wire(end)} /> }) }
+            <g>{ labelled }</g>
         </g>
     })
 }

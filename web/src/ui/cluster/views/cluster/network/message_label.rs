@@ -28,6 +28,8 @@ pub(super) enum Look {
     Vote,
     Refusal,
     Proposal,
+    /// A client's request to its node.
+    Request,
     /// A question about a read or a lease, any other call, or the answer.
     Question,
     Heartbeat,
@@ -44,6 +46,7 @@ impl Look {
             Self::Vote => "of-vote",
             Self::Refusal => "of-refusal",
             Self::Proposal => "of-proposal",
+            Self::Request => "of-request",
             Self::Question => "of-question",
             Self::Heartbeat => "of-heartbeat",
             Self::Mixed => "of-mixed",

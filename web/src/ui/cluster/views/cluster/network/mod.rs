@@ -7,13 +7,14 @@
 //! | where each wire runs | [`routing`], [`wiring`] |
 //! | what a message says | [`message_label`], [`label_cache`] |
 //! | where the messages of a wire stand, and when they merge | [`arrows`], [`queueing`] |
-//! | drawing | [`wire_drawing`], [`message_drawing`], [`heartbeats`], [`clients`] |
+//! | drawing | [`wire_drawing`], [`message_drawing`], [`heartbeats`], [`clients`], [`client_label`] |
 //!
 //! [`band`] takes these steps for the whole cluster, and [`arrivals()`] for one node's view.
 
 mod arrivals;
 mod arrows;
 mod band;
+mod client_label;
 mod clients;
 mod heartbeats;
 mod label_cache;

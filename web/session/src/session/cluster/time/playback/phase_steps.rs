@@ -167,7 +167,7 @@ impl Playback {
         let events = frame.events;
         self.show_frame(run, frame, Some(step.at));
         let stories = self.schedule.stories(source.branches, events);
-        // Playing goes on under the step's caption, unless that is only true at this moment.
+        // If the user plays on, playback keeps the step's caption. It drops a count, which the next message would make false.
         self.told.latest = stories
             .phases()
             .until(events, step.at)

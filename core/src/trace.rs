@@ -35,9 +35,9 @@
 pub use glassraft_run::{
     Asked, Causes, ChainEnd, ElectionTimer, Exchange, Frame, InFlightMessage, InFlightMessages,
     KeyHistory, KeyVersion, Keyspace, LeaseTimer, LeaseTimers, LinkOverride, LinkOverrides,
-    LostMessage, Machine, MarkKind, MarkedAction, Memos, News, NodeFrame, NodeState, OpenRequest,
-    ProgramFrame, ProgramFrames, ProgramUpdate, RaftStep, RaftTrigger, Receipt, RecordedAction,
-    Recording, ReplayError, Run, SeekError, SharedKeyspace, SharedLog, StepBy, StepKind,
-    StreamFrame, StreamFrames, StreamUse, Timeline, TimelineCut, TimelineMark, TimelineSpan, Told,
-    Trace, TraceLimits, Votes,
+    LostMessage, Machine, MarkKind, MarkedAction, Memos, Mishap, News, NodeFrame, NodeState,
+    OpenRequest, ProgramFrame, ProgramFrames, ProgramUpdate, RaftStep, RaftTrigger, Receipt,
+    RecordedAction, Recording, ReplayError, Run, SeekError, SharedKeyspace, SharedLog, StepBy,
+    StepKind, StreamFrame, StreamFrames, StreamUse, Timeline, TimelineCut, TimelineMark,
+    TimelineSpan, Told, Trace, TraceLimits, Votes,
 };

@@ -85,6 +85,7 @@ mod sentences;
 mod sequence;
 mod squeezed;
 mod standing;
+mod standing_out;
 mod stepping;
 mod survival;
 mod tables;

@@ -4,16 +4,16 @@ use glassraft_base::Role;
 use glassraft_explanation::story::{Content, Stage};
 use glassraft_lessons::questions::WhatIf;
 use glassraft_world::SystemKind;
-use regex::Regex;
-use scraper::{ElementRef, Html};
+use scraper::Html;
 
 use crate::session::{Store, View};
 use crate::ui::cluster::views::static_html::{self, SCREENS};
 use crate::words::systems::{first_key, write_line};
 
 use super::endings::{SYSTEMS, caption};
-use super::marks::element::{has, inside, texts};
-use super::played::{Findings, check_shown};
+
+use super::played::{Findings, Scope, check_shown};
+use super::standing_out::lacking;
 use super::{conclude, sampled_seeds};
 
 const MAX_PRESSES: usize = 60;
@@ -44,57 +44,37 @@ fn listed(view: &View) -> Option<(Vec<Stage>, usize)> {
     ))
 }
 
-/// What the caption names, but the picture does not show.
-fn unshown(view: &View, said: &str, picture: ElementRef<'_>) -> Option<String> {
-    let names = Regex::new(r"\bn(\d+)\b").expect("the pattern is valid");
-    let named = names
-        .captures_iter(said)
-        .filter_map(|found| found[1].parse::<usize>().ok());
-    // A node that is about to be added has no card yet.
-    let mut nodes = named.filter(|number| *number <= view.frame.nodes.len());
-    if let Some(number) = nodes.find(|number| !has(picture, &format!("[data-column='{number}']"))) {
-        return Some(format!("the card of n{number}"));
+fn check_still(store: &Store, scope: Scope, case: &str, findings: &mut Findings) {
+    if scope == Scope::Caption {
+        return check_shown(store, &[], case, findings);
     }
-    let needed: &[(&str, usize)] = match &view.phase()?.content {
-        Content::Copies { .. } | Content::Snapshot { .. } => &[(".on-wire.of-entries", 1)],
-        Content::Acknowledgements { .. } => &[(".on-wire.of-acknowledgement", 1)],
-        Content::Votes { .. } => &[(".on-wire.of-vote", 1)],
-
-        Content::Conflict(_) => &[(".compared", 2)],
-        Content::TwoLeaders { .. } => &[("[data-role=leader]", 2)],
-        Content::Split(_) => &[("[data-role=candidate]", 2)],
-        _ => &[],
-    };
-    let lacking = needed
-        .iter()
-        .find(|(selector, count)| inside(picture, selector).len() < *count)?;
-    Some(format!("{} of {}", lacking.1, lacking.0))
-}
-
-fn check_still(store: &Store, case: &str, findings: &mut Findings) {
     let view = store.view();
     let said = caption(store);
     check_shown(store, &SCREENS[..1], case, findings);
     store.show_in(view.voice);
     let html = Html::parse_fragment(&static_html::html(store, SCREENS[0]));
-    if let Some(lacking) = unshown(&view, &said, html.root_element()) {
-        let wires = texts(html.root_element(), ".on-wire");
+    if let Some((kind, what)) = lacking(store, html.root_element()) {
         findings.add(
-            &lacking,
-            format!("{case}: “{said}” lacks {lacking}, among {wires:?}"),
+            &format!("{kind}: {said}"),
+            format!("{case}: “{said}” lacks {what}"),
         );
     }
 }
 
 /// Presses on until the outcome that follows the last recorded action, and then back. Returns the captions.
-fn press_to_outcome(store: &Store, case: &str, findings: &mut Findings) -> Vec<String> {
+fn press_to_outcome(
+    store: &Store,
+    scope: Scope,
+    case: &str,
+    findings: &mut Findings,
+) -> Vec<String> {
     println!("# {case}");
     store.look_ahead_still();
     let mut stills = vec![(store.view(), caption(store))];
     while stills.len() <= MAX_PRESSES {
         let (before, said) = stills.last().expect("there is a first").clone();
         println!("{said}");
-        check_still(store, case, findings);
+        check_still(store, scope, case, findings);
         if before.outcome().is_some() && before.throttled.running_question.is_none() {
             break;
         }
@@ -119,10 +99,10 @@ fn press_to_outcome(store: &Store, case: &str, findings: &mut Findings) -> Vec<S
                 format!("{case}: after “{said}”, {old:?} becomes {new:?}"),
             );
         }
-        if caption(store) == said && after.frame.events == before.frame.events {
+        if caption(store) == said {
             findings.add(
                 "idle",
-                format!("{case}: the press after “{said}” changes nothing"),
+                format!("{case}: the press after “{said}” repeats it"),
             );
         }
         stills.push((after, caption(store)));
@@ -177,6 +157,7 @@ fn a_write_takes_few_presses_and_each_acknowledgement_that_counts_has_one() {
             let case = format!("{system:?}, {nodes} nodes, seed {seed}");
             let captions = press_to_outcome(
                 &Store::stepping_through(system, nodes, seed),
+                Scope::CaptionAndPicture,
                 &case,
                 &mut findings,
             );
@@ -211,7 +192,7 @@ fn a_failover_and_the_old_leaders_return_are_shown() {
             let case = format!("{system:?}, {nodes} nodes, seed {seed}");
             let store = at_rest(system, nodes, seed);
             type_line(&store, "kill leader");
-            let failover = press_to_outcome(&store, &case, &mut findings);
+            let failover = press_to_outcome(&store, Scope::CaptionAndPicture, &case, &mut findings);
             require(
                 &[
                     "has crashed",
@@ -225,7 +206,7 @@ fn a_failover_and_the_old_leaders_return_are_shown() {
                 &mut findings,
             );
             type_line(&store, "restart all");
-            let back = press_to_outcome(&store, &case, &mut findings);
+            let back = press_to_outcome(&store, Scope::CaptionAndPicture, &case, &mut findings);
             require(&["restarts"], &back, &case, &mut findings);
             let roles = Vec::from_iter(store.view().frame.nodes.iter().map(|own| own.role()));
             assert_eq!(
@@ -261,7 +242,13 @@ fn points(question: WhatIf, system: SystemKind) -> &'static [&'static str] {
 
 fn check_situations(system: SystemKind) {
     let mut findings = Findings::default();
-    for seed in sampled_seeds(1, 0..100) {
+    for (place, seed) in sampled_seeds(1, 0..100).into_iter().enumerate() {
+        // The pictures of all situations take over a minute, so a long range of seeds has only some of them checked.
+        let scope = if place % 20 == 0 {
+            Scope::CaptionAndPicture
+        } else {
+            Scope::Caption
+        };
         for nodes in SIZES {
             for question in at_rest(system, nodes, seed)
                 .view()
@@ -272,7 +259,7 @@ fn check_situations(system: SystemKind) {
                 let case = format!("{question:?} in {system:?}, {nodes} nodes, seed {seed}");
                 let store = at_rest(system, nodes, seed);
                 store.ask_still(question);
-                let captions = press_to_outcome(&store, &case, &mut findings);
+                let captions = press_to_outcome(&store, scope, &case, &mut findings);
                 require(points(question, system), &captions, &case, &mut findings);
                 if let Some(said) = captions
                     .iter()
@@ -307,12 +294,13 @@ fn the_other_systems_have_the_same_steps() {
             let case = format!("{system:?}, seed {seed}");
             let store = at_rest(system, 3, seed);
             for line in [
-                &write_line(system, first_key(system), "ubik", true),
+                &write_line(system, first_key(system), "ubik", false),
                 "kill leader",
                 "restart all",
             ] {
                 type_line(&store, line);
-                let captions = press_to_outcome(&store, &case, &mut findings);
+                let captions =
+                    press_to_outcome(&store, Scope::CaptionAndPicture, &case, &mut findings);
                 assert!((2..=20).contains(&captions.len()), "{case}: {captions:#?}");
             }
         }

@@ -134,7 +134,7 @@ fn forwarded_writes_and_their_clients_name_their_values() {
             "{system:?}"
         );
         assert_eq!(
-            shown(&store, SCREENS[1], ".client .awaited"),
+            shown(&store, SCREENS[1], ".client .asked"),
             ["dune", "emma"],
             "{system:?}"
         );

@@ -54,7 +54,7 @@ pub use follow::{Checkpoint, FollowError, Follower};
 pub use frame::{
     Asked, Catalogs, ClusterReport, ElectionTimer, Exchange, Failure, Frame, InFlightMessage,
     InFlightMessages, KeyIndex, Keyspace, LOSS_SHOWN_US, LeaseTimer, LeaseTimers, LinkOverride,
-    LinkOverrides, LostMessage, Machine, MemberCatalog, MemberMetrics, MemberReport, News,
+    LinkOverrides, LostMessage, Machine, MemberCatalog, MemberMetrics, MemberReport, Mishap, News,
     NodeComparison, NodeFrame, NodeState, OpenRequest, ProgramFrame, ProgramFrames, SharedKeyspace,
     SharedLog, StreamFrame, StreamFrames, StreamUse, Told, Votes, asked_by_command, compare_nodes,
     read_report, report_text, told_by_program,

@@ -30,11 +30,19 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         let said = texts(label, "text").concat();
         let mut exchanges = rendered.frame.exchanges().iter();
         let is_so = exchanges.any(|own| match own.told {
+            _ if let Some(name) = said.strip_prefix("ask ") => {
+                let asked = rendered.view.throttled.insight.subject.as_ref();
+                asked.is_some_and(|stop| stop.is.leader == NodeId::parse(name))
+            }
             Told::Ok => said == "OK",
             Told::Waiting if own.asked == Asked::Read => said.starts_with("get"),
-            Told::Waiting => {
-                check_request(&said, rendered, &rendered.frame.nodes[own.node.index()]).is_ok()
-            }
+            Told::Waiting => check_request(
+                &said,
+                "waiting …",
+                rendered,
+                &rendered.frame.nodes[own.node.index()],
+            )
+            .is_ok(),
             _ => false,
         });
         ensure(is_so, || format!("no client has sent or heard “{said}”"))?;
@@ -109,9 +117,9 @@ fn check_box(
         name
     };
     // A line can end after a space or within a word.
-    let request = texts(client, ".awaited");
-    check_request(&request.join(" "), rendered, node)
-        .or_else(|_| check_request(&request.concat(), rendered, node))?;
+    let request = texts(client, ".asked");
+    check_request(&request.join(" "), &says, rendered, node)
+        .or_else(|_| check_request(&request.concat(), &says, rendered, node))?;
     let waits = open(rendered, node, true);
     let response = heard(rendered, node);
     let read = match response {
@@ -157,8 +165,13 @@ fn check_box(
     })
 }
 
-/// A client that names its request is waiting for that one.
-fn check_request(said: &str, rendered: &Rendered<'_>, node: &NodeFrame) -> Result<(), String> {
+/// A client that names its request has had the `answer` that it shows for that one.
+fn check_request(
+    said: &str,
+    answer: &str,
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
     let is_named = |open: &Exchange| match &open.asked {
         Asked::Write(value) => {
             after_key(said, Some(&open.key)).is_some_and(|rest| is_part_of(rest, value))
@@ -167,9 +180,16 @@ fn check_request(said: &str, rendered: &Rendered<'_>, node: &NodeFrame) -> Resul
         Asked::Read => false,
     };
     let exchanges = rendered.frame.exchanges().iter();
-    let mut open = exchanges.filter(|own| own.node == node.node && own.told == Told::Waiting);
-    ensure(said.is_empty() || open.any(is_named), || {
-        format!("it is not waiting for “{said}”")
+    let is_told = |told: &Told| match told {
+        Told::Waiting => answer.starts_with("wait"),
+        Told::Ok => answer.starts_with('✓'),
+        Told::Refused(_) => answer.starts_with('✕'),
+        Told::NoAnswer => !answer.starts_with(['✓', '✕']) && !answer.starts_with("wait"),
+        Told::Value { .. } => false,
+    };
+    let mut alike = exchanges.filter(|own| own.node == node.node && is_told(&own.told));
+    ensure(said.is_empty() || alike.any(is_named), || {
+        format!("“{answer}” is not the answer to “{said}”")
     })
 }
 

@@ -89,7 +89,8 @@ fn check_subject(rendered: &Rendered<'_>) -> Result<(), String> {
     // A phone has an index beside each of its rows of nodes.
     framed.dedup();
     ensure(framed.len() <= 1, || format!("{framed:?} stand out"))?;
-    for entry in rendered.peek(".chip.subject") {
+    // A snapshot is a block of several rows.
+    for entry in rendered.peek(".chip.subject[data-entry-term]") {
         let index = attribute(entry, "data-index");
         ensure(framed == [index], || {
             format!("entry {index} stands out, but the index {framed:?}")

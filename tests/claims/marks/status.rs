@@ -1,10 +1,12 @@
 //! The label between a node and its log.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
 use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent};
 
-use super::element::{ensure, has_class, node_in, texts};
+use super::element::{ensure, has_class, is_part_of, node_in, texts};
 use super::rendered::{Rendered, delivered};
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
@@ -77,12 +79,31 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
                     .iter()
                     .any(|leader| term(leader).as_deref() == Some(other))
         }),
+        ["deleted", ..] => has_deleted(&said["deleted ".len()..], node, rendered),
         ["full", "disk"] => node.machine.disk_full,
         ["slow", "disk"] => node.machine.sync_latency.is_some(),
         ["fast", "clock"] => node.machine.clock_ppm > 0,
         ["slow", "clock"] => node.machine.clock_ppm < 0,
         _ => false,
     }
+}
+
+/// Whether a node has once appended an entry with this value, and no longer has it.
+fn has_deleted(value: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+    let past = (0..rendered.frame.events).filter_map(|id| rendered.run.trace().get(EventId(id)));
+    let appended = past.filter_map(|event| match &event.kind {
+        EventKind::Node {
+            node: at,
+            event: NodeEvent::Appended { entries },
+        } if *at == node.node => Some(entries),
+        _ => None,
+    });
+    appended.flat_map(|entries| entries.iter()).any(|entry| {
+        node.entry(entry.index()).map(LogEntry::term) != Some(entry.term())
+            && Subject::of_entry(entry)
+                .value()
+                .is_some_and(|whole| is_part_of(value, whole))
+    })
 }
 
 /// Whether a node has not announced its vote since it cast it, or since it was last asked for it.

@@ -1,7 +1,7 @@
 //! Where the wires and their messages are drawn. Everything is read from the coordinates in the picture.
 
 use glassraft_base::NodeId;
-use glassraft_explanation::story::{Course, Stage};
+use glassraft_explanation::story::Stage;
 use glassraft_run::{InFlightMessage, LinkOverride, News};
 use glassraft_world::{EventId, MessageKind, SystemKind};
 use scraper::ElementRef;
@@ -67,20 +67,15 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             |stop| stop.node() == packet.from,
         );
         let is_early = is_at_leader && rendered.frame.news(&packet) == Some(News::Commit);
-        // So may a copy that leaves at this very moment, while the step is about the client's request.
-        let has_just_left = rendered
-            .frame
-            .in_flight
-            .iter()
-            .any(|flight| flight.sent == id && flight.sent_at == view.now);
-        let stage = view
-            .throttled
-            .insight
-            .course_of_story()
-            .and_then(Course::present);
-        let follows_request = has_just_left && packet.entries > 0 && stage == Some(Stage::Request);
+        // So may any message at the very moment at which a step has stopped. `standing_out.rs` checks those that the caption mentions.
+        let stopped_at = view
+            .outcome()
+            .map(|outcome| outcome.at)
+            .or(view.phase().map(|phase| phase.at))
+            .or(view.stop().map(|stop| stop.at));
+        let is_at_still = !view.playing && view.step_kind.is_none() && stopped_at == Some(view.now);
         if receiver.role().is_none()
-            || follows_request
+            || is_at_still
             || packet.kind == MessageKind::VoteRequest && has_voted
             || is_early
         {

@@ -192,3 +192,6 @@ commit-up-to = Commit #{ $index }
 
 # probe = has #{ $index }?
 probe = hast #{ $index }?
+
+# redirect = ask { $node }
+redirect = frag { $node }

@@ -400,11 +400,11 @@ snapshot-about = Ein Snapshot ist ein gespeicherter Katalog, der den Anfang eine
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = Snapshot, Snapshots
 
-# subject = Highlighted entry
-subject = Hervorgehobener Eintrag
+# subject = Highlighted entry or node
+subject = Hervorgehobener Eintrag oder Knoten
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = Der Eintrag, von dem der Text handelt, hat einen fetten Index und eine kräftige Farbe, sofern er nicht gestrichelt ist. Ein Rahmen markiert die Einträge, die ein Knoten vergleicht.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = Der Eintrag, von dem der Text handelt, hat einen fetten Index und eine kräftige Farbe, sofern er nicht gestrichelt ist. Ein Rahmen markiert die Einträge, die ein Knoten vergleicht. Während der Lauf angehalten ist, hat jeder Knoten, den der Text nennt, einen dicken Rand.
 
 # applied = Last applied entry
 applied = Zuletzt angewendeter Eintrag

@@ -45,3 +45,6 @@ clock = Uhr
 
 # conflicts = term { $term }, not { $other }
 conflicts = Term { $term }, nicht { $other }
+
+# deleted = deleted { $value }
+deleted = { $value } gelöscht

@@ -210,9 +210,6 @@ client-done = Der Client bei { $node } erfährt, dass sein Befehl ausgeführt wu
 # client-hears = The client at { $node } receives { $output }
 client-hears = Der Client bei { $node } erhält { $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = Der Client bei { $node } erhält { $output } Der Befehl kann trotzdem wirksam werden.
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = Ein Client bei { $node } ist pausiert.
 

@@ -89,3 +89,4 @@ no = no
 
 # A student's program has sent a message to a receiver that does not exist.
 no-such-node = { $message } is addressed to { $receiver }, but there is no such node
+redirect = ask { $node }

@@ -16,3 +16,4 @@ fast-clock = fast clock
 slow-clock = slow clock
 clock = clock
 conflicts = term { $term }, not { $other }
+deleted = deleted { $value }

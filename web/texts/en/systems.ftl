@@ -104,7 +104,6 @@ client-asks = A client at { $node } sends { $command }
 client-done = The client at { $node } is told that its command has completed.
 client-hears = The client at { $node } receives { $output }
 # $output is an error message in code style, which ends the first sentence.
-client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
 client-pauses = A client at { $node } is paused.
 client-continues = The client at { $node } resumes.
 client-ends = The client at { $node } exits.

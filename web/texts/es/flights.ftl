@@ -192,3 +192,6 @@ commit-up-to = commit #{ $index }
 
 # probe = has #{ $index }?
 probe = ¿tienes #{ $index }?
+
+# redirect = ask { $node }
+redirect = pregunta a { $node }

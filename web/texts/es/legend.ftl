@@ -400,11 +400,11 @@ snapshot-about = Un snapshot es un catálogo guardado que sustituye el principio
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Highlighted entry
-subject = Entrada destacada
+# subject = Highlighted entry or node
+subject = Entrada o nodo destacado
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = La entrada de la que habla el texto tiene el índice en negrita y un color intenso, salvo que su borde sea discontinuo. Un marco señala las entradas que un nodo está comparando.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = La entrada de la que habla el texto tiene el índice en negrita y un color intenso, salvo que su borde sea discontinuo. Un marco señala las entradas que un nodo está comparando. Mientras la ejecución está en pausa, cada nodo que nombra el texto tiene un borde grueso.
 
 # applied = Last applied entry
 applied = Última entrada aplicada

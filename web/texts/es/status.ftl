@@ -45,3 +45,6 @@ clock = reloj
 
 # conflicts = term { $term }, not { $other }
 conflicts = mandato { $term }, no { $other }
+
+# deleted = deleted { $value }
+deleted = borró { $value }

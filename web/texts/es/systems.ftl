@@ -210,9 +210,6 @@ client-done = Al cliente de { $node } se le responde que su comando se ha comple
 # client-hears = The client at { $node } receives { $output }
 client-hears = El cliente de { $node } recibe { $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = El cliente de { $node } recibe { $output } El comando puede surtir efecto de todos modos.
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = Un cliente de { $node } queda en pausa.
 

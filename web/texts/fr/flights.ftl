@@ -192,3 +192,6 @@ commit-up-to = valider #{ $index }
 
 # probe = has #{ $index }?
 probe = as-tu #{ $index } ?
+
+# redirect = ask { $node }
+redirect = voir { $node }

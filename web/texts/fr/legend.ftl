@@ -400,11 +400,11 @@ snapshot-about = Un snapshot est un catalogue enregistré qui remplace le début
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Highlighted entry
-subject = Entrée mise en évidence
+# subject = Highlighted entry or node
+subject = Entrée ou nœud en évidence
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = L’entrée dont parle le texte a un index en gras et une couleur vive, sauf si elle est en pointillés. Un cadre signale les entrées qu’un nœud compare.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = L’entrée dont parle le texte a un index en gras et une couleur vive, sauf si elle est en pointillés. Un cadre signale les entrées qu’un nœud compare. Pendant une pause, chaque nœud que le texte nomme a un contour épais.
 
 # applied = Last applied entry
 applied = Dernière entrée appliquée

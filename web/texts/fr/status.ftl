@@ -45,3 +45,6 @@ clock = horloge
 
 # conflicts = term { $term }, not { $other }
 conflicts = mandat { $term }, pas { $other }
+
+# deleted = deleted { $value }
+deleted = { $value } supprimé

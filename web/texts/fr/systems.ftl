@@ -210,9 +210,6 @@ client-done = Le client de { $node } apprend que sa commande a abouti.
 # client-hears = The client at { $node } receives { $output }
 client-hears = Le client de { $node } reçoit { $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = Le client de { $node } reçoit { $output } La commande peut tout de même prendre effet.
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = Un client de { $node } est en pause.
 

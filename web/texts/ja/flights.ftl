@@ -189,3 +189,6 @@ commit-up-to = #{ $index }コミット
 
 # probe = has #{ $index }?
 probe = #{ $index }はある？
+
+# redirect = ask { $node }
+redirect = { $node }へ

@@ -400,11 +400,11 @@ snapshot-about = スナップショットは保存したカタログで、ログ
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = スナップショット
 
-# subject = Highlighted entry
-subject = 強調されたエントリ
+# subject = Highlighted entry or node
+subject = 強調されたエントリやノード
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = 説明の対象のエントリはインデックスが太字になり、破線でなければ濃い色になります。枠は、ノードが比較中のエントリを示します。
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = 説明の対象のエントリはインデックスが太字になり、破線でなければ濃い色になります。枠は、ノードが比較中のエントリを示します。一時停止中は、説明に出てくるノードの輪郭が太くなります。
 
 # applied = Last applied entry
 applied = 最後に適用したエントリ

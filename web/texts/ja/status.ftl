@@ -45,3 +45,6 @@ clock = 時計
 
 # conflicts = term { $term }, not { $other }
 conflicts = 任期{ $other }ではなく{ $term }
+
+# deleted = deleted { $value }
+deleted = { $value }を削除

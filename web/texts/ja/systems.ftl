@@ -207,9 +207,6 @@ client-done = { $node }のクライアントに、コマンドの完了が通知
 # client-hears = The client at { $node } receives { $output }
 client-hears = { $node }のクライアントへの応答：{ $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = { $node }のクライアントへの応答：{ $output } それでもコマンドは反映されるかもしれません。
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = { $node }のクライアントが一時停止します。
 

@@ -192,3 +192,6 @@ commit-up-to = efetivar #{ $index }
 
 # probe = has #{ $index }?
 probe = tem #{ $index }?
+
+# redirect = ask { $node }
+redirect = pergunte a { $node }

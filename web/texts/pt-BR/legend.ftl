@@ -400,11 +400,11 @@ snapshot-about = Um snapshot é um catálogo salvo que substitui o início de um
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = snapshot, snapshots
 
-# subject = Highlighted entry
-subject = Entrada em destaque
+# subject = Highlighted entry or node
+subject = Entrada ou nó em destaque
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = A entrada de que o texto fala tem o índice em negrito e uma cor forte, a menos que esteja tracejada. Uma moldura marca as entradas que um nó está comparando.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = A entrada de que o texto fala tem o índice em negrito e uma cor forte, a menos que esteja tracejada. Uma moldura marca as entradas que um nó está comparando. Enquanto a execução está pausada, cada nó que o texto cita tem um contorno grosso.
 
 # applied = Last applied entry
 applied = Última entrada aplicada

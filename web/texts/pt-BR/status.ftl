@@ -45,3 +45,6 @@ clock = relógio
 
 # conflicts = term { $term }, not { $other }
 conflicts = mandato { $term }, não { $other }
+
+# deleted = deleted { $value }
+deleted = apagou { $value }

@@ -210,9 +210,6 @@ client-done = O cliente em { $node } é informado de que seu comando foi conclu�
 # client-hears = The client at { $node } receives { $output }
 client-hears = O cliente em { $node } recebe { $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = O cliente em { $node } recebe { $output } Mesmo assim, o comando pode ter efeito.
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = Um cliente em { $node } é pausado.
 

@@ -186,3 +186,6 @@ commit-up-to = 提交 #{ $index }
 
 # probe = has #{ $index }?
 probe = 有 #{ $index } 吗？
+
+# redirect = ask { $node }
+redirect = 请找 { $node }

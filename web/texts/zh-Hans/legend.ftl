@@ -400,11 +400,11 @@ snapshot-about = 快照是保存下来的目录，用来取代日志的开头部
 # snapshot-forms = snapshot, snapshots
 snapshot-forms = 快照
 
-# subject = Highlighted entry
-subject = 突出显示的条目
+# subject = Highlighted entry or node
+subject = 突出显示的条目或节点
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing.
-subject-about = 文字所讲的条目，其索引为粗体；只要不是虚线框，它还会显示为深色。外框标出节点正在比较的条目。
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+subject-about = 文字所讲的条目，其索引为粗体；只要不是虚线框，它还会显示为深色。外框标出节点正在比较的条目。暂停时，文字提到的节点带有粗边框。
 
 # applied = Last applied entry
 applied = 最后应用的条目

@@ -45,3 +45,6 @@ clock = 时钟
 
 # conflicts = term { $term }, not { $other }
 conflicts = 任期 { $term }，而非 { $other }
+
+# deleted = deleted { $value }
+deleted = 已删除 { $value }

@@ -207,9 +207,6 @@ client-done = { $node } 的客户端得知命令已完成。
 # client-hears = The client at { $node } receives { $output }
 client-hears = { $node } 的客户端收到 { $output }
 
-# client-hears-unknown = The client at { $node } receives { $output } The command may take effect anyway.
-client-hears-unknown = { $node } 的客户端收到 { $output } 命令仍有可能生效。
-
 # client-pauses = A client at { $node } is paused.
 client-pauses = { $node } 的客户端已暂停。
 

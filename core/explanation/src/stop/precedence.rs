@@ -151,8 +151,9 @@ impl Change<'_> {
             .iter()
             .filter(|node| node.state == NodeState::Down);
         let down = Vec::from_iter(crashed_nodes.map(|node| node.node));
+        // With several nodes down, the catalog of one of them is beside the point.
         let fell_back = undone
-            .filter(|write| is.contents.is_none() && is_missed(write))
+            .filter(|write| down.len() == 1 && is.contents.is_none() && is_missed(write))
             .map(Highlight::CatalogFellBack);
         let mut told = vec![crashed];
         told.extend(self.pending().or(fell_back));

@@ -257,6 +257,8 @@ fn meter(change: &Change<'_>, told: &Highlight) -> Option<Meter> {
             subject: Some(subject),
             ..
         } => named(*entries.start(), *entries.end(), subject),
+        // What matters then is the entry that has been deleted, which no meter counts.
+        Highlight::Received { replaces: true, .. } => None,
         Highlight::Received { entries, .. }
         | Highlight::Stored { entries, .. }
         | Highlight::Applied { entries, .. } => entry(*entries.end()),

@@ -21,6 +21,7 @@ mod lease_timers;
 mod links;
 mod logs;
 mod merge;
+mod mishaps;
 mod node;
 mod notes;
 mod origins;
@@ -46,6 +47,7 @@ pub(super) use key_frames::KeyFrames;
 pub use key_index::KeyIndex;
 pub use lease_timers::{LeaseTimer, LeaseTimers};
 pub use links::{LinkOverride, LinkOverrides};
+pub use mishaps::Mishap;
 pub use node::{ElectionTimer, Machine, NodeFrame, NodeState};
 pub use programs::{ProgramFrame, ProgramFrames};
 pub use real_cluster::{
@@ -69,7 +71,7 @@ use glassraft_world::{
     founded_cluster,
 };
 
-/// How long a lost message stays in the frame.
+/// How long a lost message or a [`Mishap`] stays in the frame.
 pub const LOSS_SHOWN_US: Micros = 600_000;
 
 /// The maximum number of lost messages in a frame. The oldest are dropped.
@@ -165,6 +167,7 @@ pub struct Frame {
     /// The commit index that each node had in its memory when it last crashed.
     commit_at_crash: Rc<BTreeMap<NodeId, u64>>,
     has_broken_assumptions: bool,
+    mishaps: Rc<BTreeMap<NodeId, Mishap>>,
     exchanges: Rc<exchange::Exchanges>,
     noted: notes::Noted,
     /// For each node whose vote waits for its disk, the last message that announces it.
@@ -209,6 +212,7 @@ impl Frame {
             origins: Rc::default(),
             commit_at_crash: Rc::default(),
             has_broken_assumptions: false,
+            mishaps: Rc::default(),
             noted: notes::Noted::default(),
             exchanges: Rc::default(),
             unsent_votes: Rc::default(),
@@ -275,7 +279,9 @@ impl Frame {
                         self.note_origins(*node, *index, changes);
                     }
                     NodeEvent::Restored(_) => self.inherit_origins(*node),
+                    NodeEvent::Appended { entries } => self.note_overwritten(id, *node, entries),
                     NodeEvent::Crashed(_) => {
+                        self.note_mishap(id, *node, Rc::default());
                         self.note_commit_at_crash(*node);
                         self.release_votes(|vote| vote.from == *node);
                     }

@@ -42,8 +42,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["systems/client-hears-unknown(node, output)"],
-        holds: |moment, args| heard(moment, args) == Some(Some(Outcome::Unknown)),
+        says: &["systems/client-cannot-tell(node)"],
+        holds: |moment, args| matches!(program_event(moment, args), Some(ProgramEvent::Printed(output)) if output.outcome == Some(Outcome::Unknown)),
     },
     Claim {
         says: &["systems/logged(node, line)"],

@@ -23,17 +23,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["systems/client-cannot-tell(node)"],
-        holds: |moment, args| match &moment.event.kind {
-            EventKind::Program {
-                node,
-                event: ProgramEvent::Printed(output),
-                ..
-            } => *node == args.node(0) && output.outcome == Some(Outcome::Unknown),
-            _ => false,
-        },
-    },
-    Claim {
         says: &["outcomes/client-waits()"],
         holds: |moment, _| {
             moment.after.programs.values().any(|own| {

@@ -59,6 +59,15 @@ impl Phrase {
         }
     }
 
+    /// The nodes that the phrase names.
+    pub fn nodes(&self) -> Vec<NodeId> {
+        let named = self.0.iter().filter_map(|piece| match piece {
+            Piece::Node(node) => Some(*node),
+            _ => None,
+        });
+        named.collect()
+    }
+
     /// The plain text.
     pub fn text(&self) -> String {
         let texts = self.0.iter().map(|piece| match piece {

@@ -65,7 +65,7 @@ pub use learn::lab_trace::{OpenTrace, TraceSource, TraceState};
 pub use learn::lesson_view::LessonView;
 pub use learn::side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub use learn::task_progress::{EarlierAttempt, TaskView};
-pub use shared::video::{Shot, Video};
+pub use shared::video::{PICTURE_MS, Shot, Video};
 pub use state::Session;
 pub use store::{
     Part, RunCopies, Store, load_language, take_wanted_language, use_branches, use_class,

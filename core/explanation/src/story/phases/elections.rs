@@ -35,6 +35,8 @@ pub(super) struct Elections {
     has_tried: bool,
     /// The first candidacy of the second election since that action.
     first_retry: Option<EventId>,
+    /// The candidacies that the latest victory has withdrawn. A class that steps still sees such a rival, so they remain steps.
+    pub(super) idle_rivals: Vec<Phase>,
 }
 
 impl Elections {
@@ -151,9 +153,14 @@ impl Elections {
                 && self.candidates.first() != Some(&node)
                 && voters_for(node, self.term, frame).is_empty()
         };
+        let mut idle_rivals = Vec::new();
         begun.retain(|phase| {
-            if let Content::Rival { node, term } = phase.content {
-                return term != self.term || !is_idle_rival(node);
+            if let Content::Rival { node, term } = phase.content
+                && term == self.term
+                && is_idle_rival(node)
+            {
+                idle_rivals.push(phase.clone());
+                return false;
             }
             let setback = self
                 .setbacks
@@ -164,6 +171,7 @@ impl Elections {
         // A latecomer who stands in the winner's term does not begin another election.
         *self = Self {
             term: frame.nodes[winner.index()].term,
+            idle_rivals,
             ..Self::default()
         };
     }

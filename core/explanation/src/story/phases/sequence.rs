@@ -268,10 +268,10 @@ impl Phases {
             (Some(phase), _) => details::lead_in(trace, last, phase, cause),
             (None, _) => details::count(last, step, frame),
         };
-        if self.details.len() == MAX_PHASES {
-            self.details.pop_front();
-        }
+        self.details.extend(take(&mut self.elections.idle_rivals));
         self.details.extend(detail);
+        self.details
+            .drain(..self.details.len().saturating_sub(MAX_PHASES));
         if self.system.has_raft_log() {
             self.two_leaders = details::two_leaders(frame);
         }

@@ -35,21 +35,33 @@ impl Phases {
         seen.dedup_by(|next, one| {
             matches!(one.content, Content::StandsInVain(_)) && one.content == next.content
         });
-        // A vote that only leads up to a split is shown together with the others.
-        let is_wanted = |place: &usize| {
-            let is_count =
-                seen[*place].stage == Stage::Votes && seen[*place].content == Content::Stop;
-            !is_count
-                || seen
-                    .get(place + 1)
-                    .is_none_or(|next| !matches!(next.content, Content::Split(_)))
-        };
-        let wanted = Vec::from_iter((0..seen.len()).filter(is_wanted).map(|place| PlannedStep {
-            trace,
-            phase: seen[place],
-            end: seen.get(place + 1).map(|next| next.at),
-        }));
+        let wanted = Vec::from_iter((0..seen.len()).filter(|place| is_step(&seen, *place)).map(
+            |place| PlannedStep {
+                trace,
+                phase: seen[place],
+                end: seen.get(place + 1).map(|next| next.at),
+            },
+        ));
         wanted.into_iter()
+    }
+}
+
+/// Whether the phase at this place adds enough to its neighbours to be a step.
+fn is_step(phases: &[&Phase], place: usize) -> bool {
+    let phase = phases[place];
+    match phase.content {
+        // A vote that only leads up to a split is shown together with the others.
+        Content::Stop if phase.stage == Stage::Votes => phases
+            .get(place + 1)
+            .is_none_or(|next| !matches!(next.content, Content::Split(_))),
+        // A run that plays returns to the votes after it has told of a rival.
+        Content::Votes { .. } => {
+            let mut earlier = phases[..place].iter().rev();
+            let before_rivals =
+                earlier.find(|other| !matches!(other.content, Content::Rival { .. }));
+            before_rivals.is_none_or(|other| other.content != phase.content)
+        }
+        _ => true,
     }
 }
 

@@ -25,7 +25,7 @@ impl CaptionFocus {
     #[must_use]
     pub fn of_outcome(outcome: &Outcome, frame: &Frame) -> Self {
         let named = outcome.findings.iter().find_map(|finding| match finding {
-            Finding::Writes { subjects, .. } => {
+            Finding::Writes { subjects, .. } | Finding::Acknowledged(subjects, _) => {
                 let subject = subjects.last()?;
                 let entries = frame.nodes.iter().filter_map(|node| {
                     node.newest_entries()

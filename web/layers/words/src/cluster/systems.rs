@@ -251,15 +251,16 @@ pub(crate) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
         ProgramEvent::Prompted(_) => systems::client_prompts(node),
         ProgramEvent::Typed(words) => phrase!(systems::ClientAsks, node, command = command(words)),
         ProgramEvent::Printed(output) if output.text.is_empty() => systems::client_done(node),
+        ProgramEvent::Printed(output) if output.outcome == Some(Outcome::Unknown) => {
+            systems::client_cannot_tell(node)
+        }
         ProgramEvent::Printed(output) => {
             let lines: Vec<&str> = output.text.trim_end().lines().collect();
-            let heard = code(&lines.join(" · "), MAX_OUTPUT_CHARS);
-            match output.outcome {
-                Some(Outcome::Unknown) => {
-                    phrase!(systems::ClientHearsUnknown, node, output = heard)
-                }
-                _ => phrase!(systems::ClientHears, node, output = heard),
-            }
+            phrase!(
+                systems::ClientHears,
+                node,
+                output = code(&lines.join(" · "), MAX_OUTPUT_CHARS)
+            )
         }
         ProgramEvent::Moved(moved) => client_move(node, *moved),
         ProgramEvent::Paused => systems::client_pauses(node),

@@ -12,7 +12,7 @@ use super::messages_in_flight::MovingMessage;
 /// What stays the same while a message moves.
 #[derive(Clone, PartialEq)]
 pub(super) struct MessageButton {
-    sent: EventId,
+    pub(super) sent: EventId,
     pub(super) packet: Packet,
     pub(super) flag: Option<MessageFlag>,
     pub(super) lost: Option<LossReason>,

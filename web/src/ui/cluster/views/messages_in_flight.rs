@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::stop::Highlight;
-use glassraft_explanation::story::{Course, Stage};
-use glassraft_lessons::lesson::ViewKind;
+use glassraft_explanation::story::Stage;
+
 use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 
@@ -16,6 +16,7 @@ use crate::model::MessageFlag;
 use crate::session::{Clock, View};
 
 use super::movement::Passage;
+use super::still::Still;
 use super::undelivered::{current_losses, waits};
 
 /// The maximum number of drawn messages.
@@ -91,6 +92,7 @@ pub(super) fn moving(
     shows_all: bool,
     is_obvious: impl Fn(&LostMessage) -> bool,
 ) -> Vec<MovingMessage> {
+    let still = Still::of(view, clock);
     let heartbeats = shows_all || is_quiet(view, clock);
     let flights = clock
         .frame
@@ -112,7 +114,9 @@ pub(super) fn moving(
             is_waiting: waits(clock, flight),
             is_aside: is_moot(view, clock, flight)
                 || is_early_commit(view, clock, &flight.packet)
-                || is_early_copy(view, clock, flight)
+                || still
+                    .as_ref()
+                    .is_some_and(|own| !own.mentions(clock, flight))
                 || is_late_acknowledgement(view, clock, &flight.packet),
         })
         .filter(|message| {
@@ -148,6 +152,20 @@ pub(super) fn moving(
         is_aside: false,
     });
     flights.chain(lost).take(MAX_DRAWN).collect()
+}
+
+/// The events whose brief movements a picture of this moment has: crashes, overwritten entries and lost messages. The element that
+/// moves names its event in the attribute `data-movement`.
+pub(crate) fn brief_movements(view: &View, clock: &Clock) -> Vec<EventId> {
+    let messages = moving(view, clock, false, |_| false).into_iter();
+    let losses = messages
+        .filter(|message| message.lost.is_some())
+        .map(|message| message.sent);
+    view.frame
+        .mishaps()
+        .map(|mishap| mishap.event)
+        .chain(losses)
+        .collect()
 }
 
 /// What a message tells its receiver that is worth seeing.
@@ -223,19 +241,6 @@ fn is_early_commit(view: &View, clock: &Clock, packet: &Packet) -> bool {
             .is_some_and(|phase| phase.stage == Stage::Majority),
     };
     is_counting && clock.frame.news(packet) == Some(News::Commit)
-}
-
-/// Whether a copy of an entry has yet to leave, while the step is about the client's request. The next step shows the copies.
-fn is_early_copy(view: &View, clock: &Clock, flight: &InFlightMessage) -> bool {
-    let stage = view
-        .throttled
-        .insight
-        .course_of_story()
-        .and_then(Course::present);
-    let steps_by_phase =
-        !view.playing && view.step_kind.is_none() && view.picture == ViewKind::Cluster;
-    let is_copy = flight.packet.kind == MessageKind::Append && flight.packet.entries > 0;
-    steps_by_phase && stage == Some(Stage::Request) && is_copy && flight.sent_at == clock.now
 }
 
 /// Whether a message acknowledges what its leader has already committed, while the caption is about that write. Steps that go message

@@ -28,6 +28,7 @@ mod sequence;
 mod slots;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod static_html;
+mod still;
 mod switch;
 mod text_width;
 mod timer_arc;
@@ -44,6 +45,7 @@ pub(crate) use lab_trace::{trace_indexes, trace_logs};
 pub(crate) use legend_samples::{marks_of_message_shapes, marks_of_nodes};
 pub(crate) use log_table::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use logs::marks_of_logs;
+pub(crate) use messages_in_flight::brief_movements;
 pub(crate) use node_and_message_shapes::{hatch, node_shape};
 pub(crate) use practice_question::question_svg;
 pub(crate) use sequence::{OverviewLayout, marks_of_sequence, trace_columns, trace_diagram};

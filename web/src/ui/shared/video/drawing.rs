@@ -15,6 +15,7 @@ use crate::session::{RunCopies, Shot, Video};
 use crate::ui::learn::experiment::finish_trials;
 use crate::ui::shared::widgets::PtrEq;
 
+use super::movements::Movements;
 use super::picture::{Look, ViewKind, video_size};
 
 /// What is drawn, and how.
@@ -158,6 +159,7 @@ struct Writer {
     canvas: Canvas,
     size: (u16, u16),
     content: Content,
+    movements: Movements,
 }
 
 enum Content {
@@ -181,11 +183,23 @@ impl Writer {
             canvas,
             size,
             content,
+            movements: Movements::default(),
         })
     }
 
     async fn add(&mut self, picture: &ViewKind, ms: u32) -> Result<(), Failure> {
-        self.canvas.draw(&picture.file(self.size), 1).await?;
+        if let Content::Pictures(_) = self.content {
+            return self.write(&picture.file(self.size, ""), ms).await;
+        }
+        for (rules, part_ms) in self.movements.divide(&picture.movements, ms) {
+            self.write(&picture.file(self.size, &rules), part_ms)
+                .await?;
+        }
+        Ok(())
+    }
+
+    async fn write(&mut self, svg: &str, ms: u32) -> Result<(), Failure> {
+        self.canvas.draw(svg, 1).await?;
         match &mut self.content {
             Content::Gif(gif) => gif.add(self.canvas.pixels()?, ms)?,
             Content::Mp4(video) | Content::WebM(video) => video.add(&self.canvas, ms).await?,

@@ -6,6 +6,7 @@ mod drawing;
 mod handout;
 mod lines;
 mod maker;
+mod movements;
 mod picture;
 mod preview;
 mod print_form;

@@ -1,7 +1,7 @@
 //! A picture of a video or of a handout, as an SVG file with the style rules of the view in it.
 
 use glassraft_lessons::lesson;
-use glassraft_world::SystemKind;
+use glassraft_world::{EventId, SystemKind};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::session::{RunCopies, Shot, Store, View};
 use crate::texts;
 use crate::texts::Phrase;
 use crate::ui::cluster::rules::{DecidingRule, has_rule_line};
-use crate::ui::cluster::views::{DisplayKind, picture_or_chart, text_em};
+use crate::ui::cluster::views::{DisplayKind, brief_movements, picture_or_chart, text_em};
 use crate::ui::shared::dates;
 use crate::ui::shared::widgets::px;
 
@@ -64,6 +64,8 @@ pub(super) struct ViewKind {
     /// The view that the picture shows; `None` for a chart.
     pub(super) view: Option<lesson::ViewKind>,
     pub(super) system: SystemKind,
+    /// The events whose brief movements the picture has.
+    pub(super) movements: Vec<EventId>,
 }
 
 pub(super) fn video_size(width: u16) -> (u16, u16) {
@@ -88,6 +90,7 @@ impl ViewKind {
             Look::Paper => paper(&view),
             Look::Light | Look::Dark => screen(&view, &text, rule.as_ref()),
         };
+        let movements = brief_movements(&view, &store.clock());
         let drawing = html! { <svg><ContextProvider<Store> context={store}>{ content }</ContextProvider<Store>></svg> };
         let xml = browser::xml(drawing).await?;
         Ok(Self {
@@ -97,11 +100,12 @@ impl ViewKind {
             rule,
             view: view.lesson_chart().is_none().then_some(view.picture),
             system: view.setup.system,
+            movements,
         })
     }
 
-    /// The text of an SVG file of this size.
-    pub(super) fn file(&self, (width, height): (u16, u16)) -> String {
+    /// The text of an SVG file of this size, with further style `rules`.
+    pub(super) fn file(&self, (width, height): (u16, u16), rules: &str) -> String {
         let (theme, class, (right, bottom)) = match self.look {
             Look::Light => ("light", "video", SCREEN),
             Look::Dark => ("dark", "video", SCREEN),
@@ -109,7 +113,7 @@ impl ViewKind {
         };
         format!(
             "<svg xmlns='http://www.w3.org/2000/svg' width='{width}' height='{height}' viewBox='0 0 {right} {bottom}' \
-             class='{class}' data-theme='{theme}' xml:lang='{}'><style><![CDATA[{STYLES}]]></style>{}</svg>",
+             class='{class}' data-theme='{theme}' xml:lang='{}'><style><![CDATA[{STYLES}{rules}]]></style>{}</svg>",
             texts::language(),
             self.xml
         )
@@ -122,7 +126,7 @@ impl ViewKind {
         } else {
             SCREEN
         };
-        browser::svg_address(&self.file(size))
+        browser::svg_address(&self.file(size, ""))
     }
 }
 

@@ -8,15 +8,14 @@ use glassraft_explanation::narration::{Caption, Subject, Tally};
 use glassraft_explanation::stop::{
     Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
 };
-use glassraft_world::{Outcome, ProgramEvent, Setup, SystemKind};
+use glassraft_world::{Setup, SystemKind};
 
 use crate::cluster::captions::narrated::sentence;
 use crate::cluster::captions::{actions, keyed_writes, milestones, tampering};
 use crate::cluster::rules;
 use crate::shared::names;
 use crate::texts::{
-    Phrase, Piece, Voice, clients, consul, list, phrase, redis, stops, systems, whole_paper,
-    zookeeper,
+    Phrase, Piece, Voice, clients, consul, list, phrase, redis, stops, whole_paper, zookeeper,
 };
 
 /// All that has happened at a stop.
@@ -47,15 +46,6 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         _ => rules::entries(indexes),
     };
     match highlight {
-        Highlight::Narrated(
-            Caption::Program {
-                node: at,
-                event: ProgramEvent::Printed(output),
-            },
-            _,
-        ) if setup.system.is_alternative() && output.outcome == Some(Outcome::Unknown) => {
-            systems::client_cannot_tell(*at)
-        }
         // Only the catalog tells whether a key belongs to a lock. The voice that explains etcd as a library does not speak of queues.
         Highlight::Narrated(Caption::StartedWatch { key, from: 1.., .. }, _)
             if voice == Voice::Technical

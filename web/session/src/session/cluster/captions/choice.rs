@@ -5,13 +5,13 @@
 
 use std::rc::Rc;
 
-use glassraft_base::Micros;
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::Caption;
-use glassraft_explanation::stop::{Highlight, Stop};
+use glassraft_explanation::stop::{Highlight, Stop, Verdict};
 use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::RaftStep;
 
-use crate::model::{Notice, PageView};
+use crate::model::{Notice, PageView, Screen};
 use crate::session::view::View;
 use crate::texts::raft_rules;
 use crate::words::rules::explain;
@@ -47,10 +47,28 @@ impl View {
         self.narration(self.rule_caption())
     }
 
-    /// Why the lecturer's action was refused. A class reads only the caption, so that says it in place of a notice.
+    /// The nodes that the caption of a paused run names, so that the picture can make them stand out. An answer of "Why?" has marks of
+    /// its own, and a lesson's text is about more than its moment.
+    pub fn named_nodes(&self) -> Vec<NodeId> {
+        if self.playing || self.why.answer().is_some() || self.throttled.lesson.is_some() {
+            return Vec::new();
+        }
+        let mut named = self.caption().map(|said| said.nodes()).unwrap_or_default();
+        // The nodes for which a commit does not wait are named because they do not matter.
+        if let Some(stop) = &self.throttled.insight.subject
+            && let Highlight::Counted(count) = &stop.highlights[0]
+            && matches!(count.verdict, Verdict::Commits(_))
+        {
+            named.retain(|node| *node == count.leader || !count.missing.contains(node));
+        }
+        named
+    }
+
+    /// Why the user's action was refused. The eye is on the caption, so that says it in place of a notice.
     pub fn refusal_in_caption(&self) -> Option<Phrase> {
         let is_free = self.throttled.lesson.is_none() && self.has_outcomes() && !self.shows_slide();
-        if self.page != PageView::Presenting || !is_free {
+        let is_in_sight = self.page == PageView::Presenting || self.screen == Screen::OwnRun;
+        if !is_in_sight || !is_free {
             return None;
         }
         match self.notice.as_deref()? {

@@ -13,5 +13,5 @@ mod subjects;
 mod tests;
 
 pub(crate) use lesson::of_lesson;
-pub use shots::{Shot, Video};
+pub use shots::{PICTURE_MS, Shot, Video};
 pub(crate) use subjects::{AHEAD_US, of_run};

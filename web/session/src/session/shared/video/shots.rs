@@ -11,7 +11,7 @@ use crate::texts::Phrase;
 use super::sentences::causes;
 
 /// How long a picture of the motion is shown, in ms. GIF counts in hundredths of a second.
-pub(super) const PICTURE_MS: u32 = 50;
+pub const PICTURE_MS: u32 = 50;
 
 /// How long a message flies, in ms.
 const FLIGHT_MS: f64 = 900.0;

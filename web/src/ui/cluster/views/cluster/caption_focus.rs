@@ -2,6 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Caption, Subject};
+use glassraft_explanation::outcome::{Fate, Finding};
+use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::{Content, Topic};
 use glassraft_lessons::visible_data::CaptionFocus;
 use glassraft_reasons::{Answer, Question};
@@ -46,6 +50,38 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     // Kubernetes reads and writes keys of its own all the time.
     focus.key.take_if(|_| frame.has_kubernetes());
     focus
+}
+
+/// Whether the caption says that a snapshot is sent or installed.
+pub(super) fn is_about_snapshot(view: &View) -> bool {
+    let is_sent = view
+        .phase()
+        .is_some_and(|phase| matches!(phase.content, Content::Snapshot { .. }));
+    let subject = view.throttled.insight.subject.as_ref();
+    is_sent || subject.is_some_and(|stop| stop.is.first_index > stop.was.last_index() + 1)
+}
+
+/// The write of which the caption says that a node has deleted it from its log.
+pub(super) fn deleted_write(view: &View, node: NodeId) -> Option<&Subject> {
+    if let Some(outcome) = view.outcome() {
+        return outcome.findings.iter().find_map(|finding| match finding {
+            Finding::Writes {
+                subjects,
+                fate: Fate::Discarded(nodes),
+                ..
+            } if nodes.contains(&node) => subjects.last(),
+            _ => None,
+        });
+    }
+    let stop = view.throttled.insight.subject.as_ref()?;
+    stop.highlights
+        .iter()
+        .find_map(|highlight| match highlight {
+            Highlight::Narrated(Caption::TruncatedLog { node: at, subject }, _) if *at == node => {
+                Some(subject)
+            }
+            _ => None,
+        })
 }
 
 fn focus_of_answer(answer: &Answer) -> CaptionFocus {

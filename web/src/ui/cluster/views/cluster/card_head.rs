@@ -2,6 +2,7 @@
 //! the node's menu.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_world::EventId;
 use icondata_lu::LuEllipsis;
 use web_sys::Element;
 use yew::prelude::*;
@@ -32,6 +33,8 @@ pub(super) struct CardHead<'a> {
     pub(super) shape: DisplayState,
     pub(super) label: &'a NodeLabel,
     pub(super) layout: &'a Layout,
+    /// The event in which the node has just crashed.
+    pub(super) crash: Option<EventId>,
 }
 
 impl CardHead<'_> {
@@ -72,7 +75,7 @@ impl CardHead<'_> {
         Some(html! {
             <g aria-hidden="true">
                 <path class="head-fill" d={outline(area)} />
-                if self.look.state.is_down() { <path class="draining" d={outline(area)} /> }
+                if let Some(crash) = self.crash { <path class="draining" data-movement={crash.0.to_string()} d={outline(area)} /> }
                 <path class="card-line" d={format!("M{} {}h{}", px(area.x), px(area.bottom()), px(area.width))} />
             </g>
         })

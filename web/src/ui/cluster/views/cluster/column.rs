@@ -5,9 +5,11 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_component::component;
 use glassraft_reasons::Answer;
+use glassraft_run::Mishap;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
-use crate::session::use_view;
+use crate::session::{View, use_view};
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::state_class;
 use crate::ui::cluster::views::catalog_controls::Asking;
@@ -17,8 +19,9 @@ use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::ui::cluster::why::{has_reason, use_answer};
 use crate::ui::shared::widgets::px;
 
+use super::caption_focus::is_about_snapshot;
 use super::catalog::{catalog, source_below};
-use super::content::{Content, NodeContent};
+use super::content::{Content, LogRow, NodeContent};
 use super::invitation::shown_invitation;
 use super::layout::{Layout, Row};
 use super::log::{LogCell, applied_mark, entry_below, text_length};
@@ -54,6 +57,9 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
         answer: use_answer(),
         invited: use_view(|view| Some(shown_invitation(view)?.node)),
         names_terms: !use_named().hides_terms,
+        named: use_view(View::named_nodes),
+        is_about_snapshot: use_view(is_about_snapshot),
+        mishaps: use_view(|view| view.frame.mishaps().cloned().collect()),
         longest: nodes()
             .flat_map(|node| node.cells.iter().flatten())
             .filter(|cell| cell.is_command)
@@ -78,6 +84,22 @@ struct Shared {
     /// The width of the longest command in any log.
     longest: f64,
     names_terms: bool,
+    /// The nodes that the caption names.
+    named: Vec<NodeId>,
+    is_about_snapshot: bool,
+    mishaps: Vec<Mishap>,
+}
+
+impl Shared {
+    /// The term of the newest entry that has just been pushed out of a node's row, and the event in which that has happened.
+    fn pushed_out(&self, node: NodeId, row: &LogRow) -> Option<(u64, EventId)> {
+        let mishap = self.mishaps.iter().find(|own| own.node == node)?;
+        let (_, term) = mishap
+            .overwritten
+            .iter()
+            .rfind(|(index, _)| row.indexes.contains(index))?;
+        Some((*term, mishap.event))
+    }
 }
 
 fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
@@ -102,7 +124,8 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let log = log(props, node, column.width, row.log - row.card, shared);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"),
-                (!node.is_known).then_some("unknown"), node.has_all_committed.then_some("in-step"))}
+                (!node.is_known).then_some("unknown"), node.has_all_committed.then_some("in-step"),
+                shared.named.contains(&node.node).then_some("named"))}
             data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
             <rect class="column-body" y={px(row.card)} width={px(column.width)} height={px(card_height(layout, row))}
@@ -164,13 +187,18 @@ fn log(
         let is_here = |(at, index): &(NodeId, u64)| *at == node.node && row.indexes.contains(index);
         let is_compared = shared.answer.is_none() && props.compared.iter().any(is_here);
         let is_asked_about = shared.answer.as_ref().is_some_and(|answer| answer.entries.iter().any(is_here));
-        let is_subject = props.content.is_subject(row);
+        let is_subject = if place < in_snapshot {
+            shared.is_about_snapshot && shared.named.contains(&node.node)
+        } else {
+            // Where two entries are compared, their frames are all that stands out.
+            props.content.is_subject(row) && props.compared.is_empty()
+        };
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
             <LogCell key={*row.indexes.end()} row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest}
                 names_term={shared.names_terms} {is_asked_about} {is_subject} {below_wires} least={props.layout.measures.least}
-                on_entry={&props.on_entry} />
+                pushed_out={shared.pushed_out(node.node, row)} on_entry={&props.on_entry} />
         }
     });
     html! {

@@ -1,6 +1,7 @@
 //! The log of a node, from its first entry at the top. Settled entries are pale, and the one that the caption is about stands out.
 
 use glassraft_component::component;
+use glassraft_world::EventId;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -55,6 +56,8 @@ pub(super) struct LogCellProps {
     pub(super) is_pointed: bool,
     /// Whether the caption is about this row.
     pub(super) is_subject: bool,
+    /// The term of the entry that has just been pushed out of this row, and the event in which that has happened.
+    pub(super) pushed_out: Option<(u64, EventId)>,
     /// The smallest legible font size.
     pub(super) least: f64,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
@@ -78,20 +81,6 @@ fn use_has_arrived(index: u64, cell: Option<&Cell>) -> bool {
     cell.is_some() && *empty_row == Some(index)
 }
 
-/// The term of the entry that the present one has replaced while the row was in sight.
-#[hook]
-fn use_replaced_term(cell: Option<&Cell>) -> Option<u64> {
-    let seen = use_mut_ref(|| (None::<u64>, None::<u64>));
-    let (last, replaced) = &mut *seen.borrow_mut();
-    let term = cell.and_then(|own| *own.terms.last()?);
-    if term != *last {
-        // Going back in time brings an entry of an earlier term, which pushes nothing out.
-        *replaced = last.filter(|old| term > Some(*old));
-        *last = term;
-    }
-    *replaced
-}
-
 #[component]
 pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let row = &props.row;
@@ -100,7 +89,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     let first = *row.indexes.start();
     let index = *row.indexes.end();
     let has_arrived = use_has_arrived(index, props.cell.as_ref());
-    let replaced = use_replaced_term(props.cell.as_ref());
+
     let (y, height) = row.boxes();
     let radius = height.min(30.0) / 5.0;
     let part = |class: &'static str, x: f64| {
@@ -112,8 +101,11 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
                 height={px(height + 2.0 * FRAME_GAP_PX)} rx={px(radius + FRAME_GAP_PX)} />
         }
     };
+    let pushed_out = props.pushed_out.map(|(term, event)| {
+        html! { <g class={classes!("pushed-out", term_class(term))} data-movement={event.0.to_string()}>{ part("deleted", 0.0) }</g> }
+    });
     let Some(cell) = &props.cell else {
-        return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }</g> };
+        return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }{ pushed_out }</g> };
     };
     let colour = |of: Option<u64>| of.map(term_class);
     let is_striped = cell.terms.len() > 1;
@@ -154,7 +146,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if props.is_pointed { { frame("pointed-at") } }
             if props.is_compared { { frame("compared") } }
             if props.is_asked_about { { frame("asked-about") } }
-            if first == index && let Some(old) = replaced { <g class={term_class(old)}>{ part("pushed-out", 0.0) }</g> }
+            { pushed_out }
             if has_arrived { { sliding_copy(Area { x: 0.0, y, width, height }, props.below_wires + y) } }
         </g>
     }

@@ -8,7 +8,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
 use glassraft_explanation::narration::{Caption, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::story::{Content, Stage};
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -89,7 +89,7 @@ fn draw(
         let ask = own
             .question(node)
             .map(|question| store.on_click(WhyCommand::Ask(question)));
-        status_label::draw(own, fault, node, measures, below_meter, ask)
+        status_label::draw(&own, fault, node, measures, below_meter, ask)
     });
     let meter = count.and_then(|Count { class: [kind, colour], index, question, forms }| {
         let above_label = Area { height: meter_height, ..room };
@@ -136,6 +136,13 @@ fn count(view: &View, node: &NodeFrame) -> Option<Count> {
             if own_stop.is_some_and(|stop| matches!(stop.highlights[0], Highlight::Counted(_))) =>
         {
             replicas(view, node)
+        }
+        Role::Leader
+            if view
+                .phase()
+                .is_some_and(|phase| matches!(phase.content, Content::TwoLeaders { .. })) =>
+        {
+            Some(followers(view, node))
         }
         // A deposed leader can still commit what a majority had acknowledged before.
         Role::Leader if is_caption_about_commit(view, node) => replicas(view, node),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
 use glassraft_lessons::lesson::StudentAction;
-use glassraft_world::SystemKind;
+use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MenuTarget};
@@ -45,6 +45,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         use_view(move |view| (appearance(view, id), view.voice, view.setup.system));
     let unknown_role = use_view(move |view| unknown_role(view, id));
     let toggles = use_view(move |view| toggles(view, id));
+    let crash = use_view(move |view| recent_crash(view, id));
     let store = use_store();
     let named = use_named();
     let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
@@ -85,6 +86,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         shape,
         label: &label,
         layout,
+        crash,
     };
     html! {
         <g class={classes!(head.classes(), "at-node")} data-testid={format!("head-{}", id.number())} data-head={id.number().to_string()}
@@ -111,6 +113,16 @@ fn toggles(view: &View, id: NodeId) -> bool {
             StudentAction::Crash | StudentAction::Restart
         )
     })
+}
+
+/// The event in which a node has just crashed, unless it has restarted since.
+fn recent_crash(view: &View, id: NodeId) -> Option<EventId> {
+    let mishap = view.frame.mishaps().find(|own| own.node == id)?;
+    view.frame
+        .node(id)?
+        .role()
+        .is_none()
+        .then_some(mishap.event)
 }
 
 /// How a node looks at the shown moment; `None` if there is no such node.

@@ -196,6 +196,7 @@ fn own_node(
         shape: look.state,
         label: &label,
         layout,
+        crash: None,
     };
     Some(html! {
         <g class="witness" data-testid="witness">
@@ -210,7 +211,7 @@ fn own_node(
                 { head.texts() }
                 { head.menu_button(onmore) }
             </g>
-            { vote.and_then(|status| status_label::draw(status, None, id, &layout.measures, room, None)) }
+            { vote.and_then(|status| status_label::draw(&status, None, id, &layout.measures, room, None)) }
         </g>
     })
 }

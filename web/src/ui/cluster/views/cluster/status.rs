@@ -1,6 +1,7 @@
 //! What the label between a node and its log says: its part in an election, and what is wrong with its machine.
 
 use glassraft_base::{Micros, NodeId, Role};
+use glassraft_explanation::narration::Subject;
 use glassraft_explanation::story::{Conflict, Content, Stage, StoryEvent};
 use glassraft_reasons::Question;
 use glassraft_run::{Frame, NodeFrame, NodeState};
@@ -9,13 +10,18 @@ use glassraft_world::{MessageKind, SystemKind};
 use crate::session::View;
 use crate::texts::{Phrase, numbers::seconds, phrase, status};
 use crate::ui::cluster::views::timer_arc;
+use crate::words;
+
+use super::caption_focus::deleted_write;
 
 /// Heartbeats are overdue once a node has missed this many.
 const MISSED_HEARTBEATS: u64 = 2;
 /// The time that is left is rounded up to a multiple of this, in µs.
 const ROUNDING_US: Micros = 100_000;
+/// The longest value that a label shows.
+const MAX_VALUE_CHARS: usize = 10;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Status {
     /// The node's election timer expires after this time, and perhaps before all others.
     Waits {
@@ -30,6 +36,8 @@ pub(super) enum Status {
     Refused(NodeId),
     /// The node has an entry that the message which is about to arrive contradicts.
     Conflicts(Conflict),
+    /// The node has deleted an entry with this value, which the caption names.
+    Deleted(String),
     FullDisk,
     SlowDisk,
     FastClock,
@@ -40,6 +48,9 @@ impl Status {
     pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
         if let Some(conflict) = shown_conflict(view).filter(|conflict| conflict.node == node.node) {
             return Some(Self::Conflicts(conflict));
+        }
+        if let Some(value) = deleted_write(view, node.node).and_then(Subject::value) {
+            return Some(Self::Deleted(words::beginning(value, MAX_VALUE_CHARS)));
         }
         let takes_part =
             node.state != NodeState::Removed && view.setup.system != SystemKind::Maelstrom;
@@ -108,10 +119,10 @@ impl Status {
     }
 
     /// The forms of the label, the longest first. The `fault` of the node's machine follows its part in an election while there is room.
-    pub(super) fn forms(self, node: NodeId, fault: Option<Self>) -> Vec<String> {
+    pub(super) fn forms(&self, node: NodeId, fault: Option<Self>) -> Vec<String> {
         let [long, short] = self.texts(node);
         let mut forms = Vec::new();
-        if let Some(fault) = fault.filter(|own| *own != self) {
+        if let Some(fault) = fault.filter(|own| own != self) {
             let [long_fault, short_fault] = fault.texts(node);
             forms.push(format!("{long} · {long_fault}"));
             forms.push(format!("{short} · {long_fault}"));
@@ -122,8 +133,8 @@ impl Status {
     }
 
     /// The words of the label, and a short form for a narrow column.
-    fn texts(self, node: NodeId) -> [String; 2] {
-        let (long, short): (Phrase, Phrase) = match self {
+    fn texts(&self, node: NodeId) -> [String; 2] {
+        let (long, short): (Phrase, Phrase) = match *self {
             Self::Waits { left_us, .. } => (
                 status::left(seconds(left_us, 1)),
                 status::left_short(seconds(left_us, 1)),
@@ -153,6 +164,7 @@ impl Status {
                 phrase!(status::Conflicts, term, other = leaders_term),
                 format!("{term} ≠ {leaders_term}").into(),
             ),
+            Self::Deleted(ref value) => (status::deleted(value), format!("✕ {value}").into()),
             Self::FullDisk => (status::full_disk().into(), status::full().into()),
             Self::SlowDisk => (status::slow_disk().into(), status::slow().into()),
             Self::FastClock => (status::fast_clock().into(), status::clock().into()),
@@ -162,7 +174,7 @@ impl Status {
     }
 
     /// What a click on the label of a node asks.
-    pub(super) fn question(self, node: NodeId) -> Option<Question> {
+    pub(super) fn question(&self, node: NodeId) -> Option<Question> {
         match self {
             Self::Waits { .. } => Some(Question::Timer(node)),
             Self::VotedForItself | Self::VotedFor(_) | Self::StoresVote(_) | Self::Refused(_) => {
@@ -172,17 +184,21 @@ impl Status {
                 index: conflict.index,
                 term: Some(conflict.term),
             }),
-            Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => None,
+            Self::Deleted(_)
+            | Self::FullDisk
+            | Self::SlowDisk
+            | Self::FastClock
+            | Self::SlowClock => None,
         }
     }
 
-    pub(super) fn class(self) -> &'static str {
+    pub(super) fn class(&self) -> &'static str {
         match self {
             Self::Waits { is_first: true, .. } => "time-left first",
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
             Self::StoresVote(_) => "voted storing",
-            Self::Refused(_) | Self::Conflicts(_) => "trouble refused",
+            Self::Refused(_) | Self::Conflicts(_) | Self::Deleted(_) => "trouble refused",
             Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }
     }

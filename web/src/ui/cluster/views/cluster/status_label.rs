@@ -15,7 +15,7 @@ const PADDING_EM: f64 = 0.3;
 
 /// Draws the longest form that can be read at the bottom of the area between a node and its log.
 pub(super) fn draw(
-    status: Status,
+    status: &Status,
     fault: Option<Status>,
     node: NodeId,
     measures: &Measures,

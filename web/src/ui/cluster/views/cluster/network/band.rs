@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
+use glassraft_run::News;
 use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
@@ -41,7 +42,7 @@ pub(in super::super) fn Band(props: &BandProps) -> Html {
     let layout = &props.layout;
     let named = use_named();
     let (quiet, messages) = use_messages(layout, props.shows_all, named.hides_roles);
-    let arrived = use_traffic(arrived_reply);
+    let arrived = use_traffic(arrived_message);
     let labelled = messages.iter().chain(&arrived);
     let ends = |message: &MovingMessage| pair(message.packet.from, message.packet.to);
     // The gossip and the pings of other systems would make wires flicker, so they only use those that are drawn anyway.
@@ -200,12 +201,23 @@ fn use_messages(
     })
 }
 
-/// The acknowledgement or the vote that has arrived at the moment at which the run is paused.
-fn arrived_reply(view: &View, clock: &Clock) -> Option<MovingMessage> {
+/// The message that has arrived at the moment at which the run is paused, if it has begun the shown phase or if a meter counts it.
+fn arrived_message(view: &View, clock: &Clock) -> Option<MovingMessage> {
     let packet = view.arrived()?.packet;
-    let is_vote = packet.kind.is_vote() && packet.label == 0;
+    let is_counted =
+        packet.kind.is_vote() && packet.label == 0 || is_acknowledgement(view, clock, &packet);
     // No message in flight has the number of an event that is yet to happen.
     let sent = EventId(clock.frame.events);
-    (is_vote || is_acknowledgement(view, clock, &packet))
-        .then(|| MovingMessage::arrived(sent, packet))
+    // The receiver now knows what the message has told it, but the label stays the same.
+    let stop = view.throttled.insight.subject.as_ref()?;
+    let has_told_commit = packet.kind.is_from_leader() && stop.is.commit > stop.was.commit;
+    let news = Some(if has_told_commit {
+        News::Commit
+    } else {
+        News::Other
+    });
+    (is_counted || view.phase().is_some()).then(|| MovingMessage {
+        news,
+        ..MovingMessage::arrived(sent, packet)
+    })
 }

@@ -1,11 +1,14 @@
-//! The request on a client's wire, and the OK that comes back. The simulation hands both over at once, so the label is drawn for as long
+//! The request on a client's wire, and the answer that comes back. The simulation hands both over at once, so the label is drawn for as long
 //! as the caption is about that moment.
 
+use glassraft_base::NodeId;
+use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::{Content, Stage};
 use glassraft_run::{Asked, Told};
 use yew::prelude::*;
 
 use crate::session::View;
+use crate::texts::flights;
 use crate::ui::cluster::views::client::AtNode;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::text_width::bold_em;
@@ -20,17 +23,25 @@ use super::message_label::{Look, request};
 #[derive(Clone, PartialEq)]
 pub(super) enum ClientLabel {
     Request(String),
+    /// The node has answered that the client should turn to this leader.
+    Redirect(NodeId),
     Ok,
 }
 
 impl ClientLabel {
     pub(super) fn of(view: &View, client: &AtNode) -> Option<Self> {
-        let told = &view.throttled.insight.subject.as_ref()?.events;
+        let stop = view.throttled.insight.subject.as_ref()?;
+        let told = &stop.events;
         let phase = view.phase();
         if phase.is_none() && view.stop().is_none()
             || phase.is_some_and(|own| matches!(own.content, Content::News(_)))
         {
             return None;
+        }
+        for highlight in &stop.highlights {
+            if let Highlight::Redirected(leader) | Highlight::Misdirected(leader) = highlight {
+                return client.user.is_some().then_some(Self::Redirect(*leader));
+            }
         }
         let last = view
             .frame
@@ -52,17 +63,19 @@ impl ClientLabel {
     /// Draws the label beside the client, on a wire whose level part runs from `start` to `end_x`.
     pub(super) fn draw(&self, start: Point, end_x: f64, measures: &Measures) -> Html {
         let (look, text) = match self {
-            Self::Request(text) => (Look::Request, text.as_str()),
-            Self::Ok => (Look::Acknowledgement, "OK"),
+            Self::Request(text) => (Look::Request, text.clone()),
+            Self::Redirect(leader) => (Look::Question, flights::redirect(*leader).text()),
+            Self::Ok => (Look::Acknowledgement, "OK".to_owned()),
         };
+        let is_reply = !matches!(self, Self::Request(_));
         let font = measures.message;
         let shape = Shape {
             look,
-            is_reply: *self == Self::Ok,
-            heads_right: *self != Self::Ok,
-            text: text.to_owned(),
+            is_reply,
+            heads_right: !is_reply,
+            text: text.clone(),
             flag: None,
-            width: (bold_em(text) + PADDING_EM + TIP_EM) * font,
+            width: (bold_em(&text) + PADDING_EM + TIP_EM) * font,
             height: measures.message_height(),
             font,
         };
@@ -71,7 +84,7 @@ impl ClientLabel {
         // On the highest wire, the label hangs below it, so that it stays in the picture.
         let y = start.y.max(shape.height / 2.0 + 1.0);
         html! {
-            <g key={text.to_owned()} transform={format!("translate({} {})", px(x), px(y))} aria-hidden="true">
+            <g key={text} transform={format!("translate({} {})", px(x), px(y))} aria-hidden="true">
                 <g class={classes!("client-label", look.class(), shape.is_reply.then_some("reply"))} data-testid="client-label">
                     { shape.draw() }
                 </g>

@@ -48,7 +48,7 @@ pub(super) struct ClientsProps {
     pub(super) routes: Rc<Routes>,
 }
 
-/// A client with the request that it is waiting for.
+/// A client with its request.
 type Client = (AtNode, Option<String>);
 
 #[component]
@@ -57,8 +57,8 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
     let voice = use_view(|view| view.voice);
     let clients: Vec<Client> = use_view(|view| {
         let with_request = |at: AtNode| {
-            let awaited = awaited(view, &at);
-            (at, awaited)
+            let asked = named_request(view, &at);
+            (at, asked)
         };
         client::all(view).into_iter().map(with_request).collect()
     });
@@ -140,15 +140,21 @@ fn boxes_end(layout: &Layout, row: &Row) -> f64 {
     row.log - 1.3 * layout.measures.title
 }
 
-/// The one write or deletion for which the user's client at a node is waiting.
-fn awaited(view: &View, client: &AtNode) -> Option<String> {
-    if !matches!(client.user, Some((ClientStatus::Waiting(1), _))) {
-        return None;
-    }
-    let mut exchanges = view.frame.exchanges().iter();
-    let open =
-        exchanges.rfind(|own| own.node.index() == client.node && own.told == Told::Waiting)?;
-    (open.asked != Asked::Read).then(|| request(&open.key, &open.asked))
+/// The write or deletion for which the user's client at a node is waiting, or whose answer it shows.
+fn named_request(view: &View, client: &AtNode) -> Option<String> {
+    let (status, _) = client.user.as_ref()?;
+    let exchanges = view.frame.exchanges().iter();
+    let mut own = exchanges.filter(|it| it.node.index() == client.node);
+    let named = match status {
+        ClientStatus::Waiting(1) => own.rfind(|it| it.told == Told::Waiting),
+        ClientStatus::Answered => own.next_back().filter(|it| it.told == Told::Ok),
+        ClientStatus::GaveUp => own.next_back().filter(|it| it.told == Told::NoAnswer),
+        ClientStatus::Failed => own
+            .next_back()
+            .filter(|it| matches!(it.told, Told::Refused(_))),
+        _ => None,
+    }?;
+    (named.asked != Asked::Read).then(|| request(&named.key, &named.asked))
 }
 
 /// What the first line of a box says. Several boxes share one wire, so each has to name its node.
@@ -219,7 +225,7 @@ fn stack<'a>(
 
 impl<'a> ClientBox<'a> {
     fn new(
-        (client, awaited): &'a Client,
+        (client, asked): &'a Client,
         naming: Naming,
         voice: Voice,
         font: f64,
@@ -244,7 +250,7 @@ impl<'a> ClientBox<'a> {
         };
         let texts = [
             ("name", Some(name)),
-            ("awaited", awaited.clone()),
+            ("asked", asked.clone()),
             ("detail", Some(heard)),
         ];
         let mut lines = Vec::new();

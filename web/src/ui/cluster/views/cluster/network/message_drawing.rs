@@ -156,6 +156,7 @@ fn ArrowButton(props: &ArrowButtonProps) -> Html {
         props.is_waiting.then_some("waiting")
     );
     let others = Vec::from_iter(merged.iter().map(|sent| sent.0.to_string()));
-    let content = html! { <g data-merged={(!others.is_empty()).then(|| others.join(" "))}>{ shape.draw() }</g> };
+    let falls = button.lost.map(|_| button.sent.0.to_string());
+    let content = html! { <g data-merged={(!others.is_empty()).then(|| others.join(" "))} data-movement={falls}>{ shape.draw() }</g> };
     button.draw(name, class, is_paused, content)
 }

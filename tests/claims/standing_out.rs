@@ -29,7 +29,7 @@ const MESSAGES: [(&str, &str); 10] = [
         ".arrived.of-vote[data-route^='N-']",
     ),
     (r"n(\d+) sends copies", ".on-wire.of-entries"),
-    (r"n(\d+) collects votes", ".on-wire.of-vote"),
+    (r"n(\d+) collects votes", ".on-wire.of-vote.reply"),
     (
         r"n(\d+) has discarded entries .* sends a snapshot",
         ".on-wire.of-entries",
@@ -111,8 +111,10 @@ fn lacking_entry(view: &View, caption: &Phrase, picture: ElementRef<'_>) -> Opti
         loud.iter()
             .any(|text| text.contains(&value.replace(" = ", "←")))
     };
-    // Of several writes, one stands out.
-    let is_shown = values.is_empty() || values.iter().any(is_loud);
+    // Of several entries, one stands out.
+    let names_another =
+        caption.text().contains("appends the no-op entry") && has(picture, ".no-op.subject");
+    let is_shown = values.is_empty() || values.iter().any(is_loud) || names_another;
     (!is_shown).then(|| format!("{values:?} among {loud:?}"))
 }
 

@@ -80,6 +80,19 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
                     .any(|leader| term(leader).as_deref() == Some(other))
         }),
         ["deleted", ..] => has_deleted(&said["deleted ".len()..], node, rendered),
+        ["stepped", "down"] => {
+            let earlier = rendered
+                .view
+                .throttled
+                .insight
+                .subject
+                .as_ref()
+                .and_then(|stop| rendered.run.frame_after(stop.events.start).ok());
+            node.role() == Some(Role::Follower)
+                && earlier.is_some_and(|frame| {
+                    frame.nodes[node.node.index()].role() == Some(Role::Leader)
+                })
+        }
         ["full", "disk"] => node.machine.disk_full,
         ["slow", "disk"] => node.machine.sync_latency.is_some(),
         ["fast", "clock"] => node.machine.clock_ppm > 0,

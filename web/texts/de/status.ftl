@@ -48,3 +48,6 @@ conflicts = Term { $term }, nicht { $other }
 
 # deleted = deleted { $value }
 deleted = { $value } gelöscht
+
+# stepped-down = stepped down
+stepped-down = zurückgetreten

@@ -17,3 +17,4 @@ slow-clock = slow clock
 clock = clock
 conflicts = term { $term }, not { $other }
 deleted = deleted { $value }
+stepped-down = stepped down

@@ -48,3 +48,6 @@ conflicts = mandato { $term }, no { $other }
 
 # deleted = deleted { $value }
 deleted = borró { $value }
+
+# stepped-down = stepped down
+stepped-down = dejó de ser líder

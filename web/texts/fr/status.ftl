@@ -48,3 +48,6 @@ conflicts = mandat { $term }, pas { $other }
 
 # deleted = deleted { $value }
 deleted = { $value } supprimé
+
+# stepped-down = stepped down
+stepped-down = a démissionné

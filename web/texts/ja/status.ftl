@@ -48,3 +48,6 @@ conflicts = 任期{ $other }ではなく{ $term }
 
 # deleted = deleted { $value }
 deleted = { $value }を削除
+
+# stepped-down = stepped down
+stepped-down = 退任

@@ -48,3 +48,6 @@ conflicts = mandato { $term }, não { $other }
 
 # deleted = deleted { $value }
 deleted = apagou { $value }
+
+# stepped-down = stepped down
+stepped-down = deixou a liderança

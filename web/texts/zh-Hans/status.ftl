@@ -48,3 +48,6 @@ conflicts = 任期 { $term }，而非 { $other }
 
 # deleted = deleted { $value }
 deleted = 已删除 { $value }
+
+# stepped-down = stepped down
+stepped-down = 已卸任

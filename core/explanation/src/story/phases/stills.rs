@@ -54,12 +54,11 @@ fn is_step(phases: &[&Phase], place: usize) -> bool {
         Content::Stop if phase.stage == Stage::Votes => phases
             .get(place + 1)
             .is_none_or(|next| !matches!(next.content, Content::Split(_))),
-        // A run that plays returns to the votes after it has told of a rival.
+        // If a rival interrupts the votes, they are shown afterwards.
         Content::Votes { .. } => {
-            let mut earlier = phases[..place].iter().rev();
-            let before_rivals =
-                earlier.find(|other| !matches!(other.content, Content::Rival { .. }));
-            before_rivals.is_none_or(|other| other.content != phase.content)
+            let mut later = phases[place + 1..].iter();
+            let after_rivals = later.find(|other| !matches!(other.content, Content::Rival { .. }));
+            after_rivals.is_none_or(|other| other.content != phase.content)
         }
         _ => true,
     }

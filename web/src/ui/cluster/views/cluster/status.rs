@@ -38,6 +38,8 @@ pub(super) enum Status {
     Conflicts(Conflict),
     /// The node has deleted an entry with this value, which the caption names.
     Deleted(String),
+    /// The node has given up its leadership in the step that the caption is about.
+    SteppedDown,
     FullDisk,
     SlowDisk,
     FastClock,
@@ -57,6 +59,7 @@ impl Status {
         takes_part
             .then(|| Self::in_election(view, node))
             .flatten()
+            .or_else(|| has_stepped_down(view, node).then_some(Self::SteppedDown))
             .or_else(|| Self::of_machine(view, node))
     }
 
@@ -165,6 +168,7 @@ impl Status {
                 format!("{term} ≠ {leaders_term}").into(),
             ),
             Self::Deleted(ref value) => (status::deleted(value), format!("✕ {value}").into()),
+            Self::SteppedDown => (status::stepped_down().into(), "↓".into()),
             Self::FullDisk => (status::full_disk().into(), status::full().into()),
             Self::SlowDisk => (status::slow_disk().into(), status::slow().into()),
             Self::FastClock => (status::fast_clock().into(), status::clock().into()),
@@ -185,6 +189,7 @@ impl Status {
                 term: Some(conflict.term),
             }),
             Self::Deleted(_)
+            | Self::SteppedDown
             | Self::FullDisk
             | Self::SlowDisk
             | Self::FastClock
@@ -198,10 +203,19 @@ impl Status {
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
             Self::StoresVote(_) => "voted storing",
-            Self::Refused(_) | Self::Conflicts(_) | Self::Deleted(_) => "trouble refused",
+            Self::Refused(_) | Self::Conflicts(_) | Self::Deleted(_) | Self::SteppedDown => {
+                "trouble refused"
+            }
             Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }
     }
+}
+
+fn has_stepped_down(view: &View, node: &NodeFrame) -> bool {
+    let subject = view.throttled.insight.subject.as_ref();
+    let was_leader = subject
+        .is_some_and(|stop| stop.node() == node.node && stop.was.role() == Some(Role::Leader));
+    was_leader && node.role() == Some(Role::Follower) && view.setup.system.has_raft_log()
 }
 
 /// How long a node's election timer still runs, if its heartbeats are overdue.

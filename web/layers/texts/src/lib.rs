@@ -35,7 +35,7 @@ mod wording;
 pub use argument::Argument;
 pub use duration::duration;
 pub use language::{add_language, language, loaded_language, set_language};
-pub use lines::{unbreakable, width};
+pub use lines::{graphemes, unbreakable, width};
 pub use list::{list, series};
 pub use phrase::{Phrase, Piece};
 pub use voice::Voice;

@@ -1,10 +1,17 @@
 //! How much room a text takes, and where its lines may end, in any script.
 
+use unicode_segmentation::UnicodeSegmentation as _;
 use unicode_width::UnicodeWidthStr as _;
 
 /// The width in Latin letters. A Chinese or Japanese character is as wide as two.
 pub fn width(text: &str) -> usize {
     text.width()
+}
+
+/// What a reader sees as the characters of a text, each with the place of its first byte. A flag is one, for example, and so is a letter
+/// with its accents.
+pub fn graphemes(text: &str) -> impl DoubleEndedIterator<Item = (usize, &str)> {
+    text.grapheme_indices(true)
 }
 
 /// The parts between which a line may end: after a blank, and by the rules of Unicode. Unlike there, a word stays whole

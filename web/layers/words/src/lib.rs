@@ -37,6 +37,6 @@ pub use shared::key_labels::{key_checksum, key_label};
 pub use shared::key_lists::{ListedKey, distinct_labels};
 pub use shared::known_keys::KnownKeys;
 pub use shared::notice::{failure, notice};
-pub use shared::user_text::{beginning, clipped, ending, readable, shortened, size};
+pub use shared::user_text::{beginning, clipped, ending, isolated, readable, shortened, size};
 pub use shared::{form, search, sessions, video};
 pub use teach::lecture_parts;

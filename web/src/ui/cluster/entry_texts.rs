@@ -61,7 +61,7 @@ impl From<String> for EntryLabel {
 impl fmt::Display for EntryLabel {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.key {
-            Some(key) => write!(f, "{key}←{}", self.value),
+            Some(key) => write!(f, "{}←{}", words::isolated(key), self.value),
             None => f.write_str(&self.value),
         }
     }

@@ -10,7 +10,7 @@ use glassraft_base::etcd_api::lock_name;
 use glassraft_base::{cut, shorten};
 use glassraft_world::raft_log::{Command, Effect};
 
-use crate::shared::user_text::readable;
+use crate::shared::user_text::{last_chars, readable};
 
 const CHECKSUM_DIGITS: u32 = 4;
 
@@ -118,16 +118,6 @@ pub(super) fn excerpt(key: &[u8], chars: usize) -> String {
         }
         _ => format!("…{}", escaped(last_chars(key, chars))),
     }
-}
-
-/// The last characters of a key. Each byte that is not UTF-8 counts as one.
-fn last_chars(key: &[u8], chars: usize) -> &[u8] {
-    let mut start = key.len();
-    for _ in 0..chars.min(key.len()) {
-        let is_character = |bytes: &usize| str::from_utf8(&key[start - bytes..start]).is_ok();
-        start = start.saturating_sub((1..=start.min(4)).find(is_character).unwrap_or(1));
-    }
-    &key[start..]
 }
 
 /// Like [`readable`], but also escapes backslashes and the spaces that a browser would not show.

@@ -9,6 +9,8 @@ use glassraft_explanation::narration::Subject;
 use glassraft_run::Frame;
 
 use crate::shared::key_labels::{CHECKSUM_LABEL_CHARS, escaped, key_checksum, key_label};
+use crate::shared::user_text::isolated;
+use crate::texts::graphemes;
 
 /// The keys of a cluster are compared only up to these limits, because that happens for every picture.
 const MAX_KEYS: usize = 64;
@@ -112,7 +114,7 @@ impl KnownKeys {
     pub fn with_key(&self, key: Option<&[u8]>, key_chars: usize, value: &str) -> String {
         match key {
             Some(key) if key_chars > 0 && !value.is_empty() => {
-                format!("{}←{value}", self.label(key, key_chars))
+                format!("{}←{value}", isolated(&self.label(key, key_chars)))
             }
             _ => value.to_owned(),
         }
@@ -122,11 +124,7 @@ impl KnownKeys {
     pub(super) fn excerpt(&self, key: &[u8], chars: usize) -> Option<String> {
         let key = self.0.get(str::from_utf8(key).ok()?)?;
         let others = || self.0.iter().filter(|other| *other != key);
-        let starts = Vec::from_iter(
-            key.char_indices()
-                .map(|(start, _)| start)
-                .chain([key.len()]),
-        );
+        let starts = Vec::from_iter(graphemes(key).map(|(start, _)| start).chain([key.len()]));
         let length = starts.len() - 1;
         if !(2..length).contains(&chars) {
             return None;
@@ -139,8 +137,8 @@ impl KnownKeys {
         };
         // The middle is taken from where the key departs from the one that is most like it.
         let in_common = |other: &String| {
-            key.chars()
-                .zip(other.chars())
+            graphemes(key)
+                .zip(graphemes(other))
                 .take_while(|(own, theirs)| own == theirs)
                 .count()
         };

@@ -1,82 +1,114 @@
-//! Shortening and escaping of texts that users have typed.
+//! Shortening and escaping of texts that users have typed. A length counts graphemes, so that no symbol is cut in two.
 
-use glassraft_base::{cut, shorten};
+use crate::texts::{Argument, common, graphemes, numbers::decimal, phrase};
 
-use crate::texts::{Argument, common, numbers::decimal, phrase};
+/// No more bytes are decoded for each character that can be shown, so that long values cost nothing. An emoji of a family has 25.
+const MAX_GRAPHEME_BYTES: usize = 32;
 
 /// Bytes as text. Invalid UTF-8, control characters and characters that change the direction of
 /// the text are escaped.
 pub fn readable(bytes: &[u8], max_chars: usize) -> String {
-    // Decode only as many bytes as can be shown, so that long values cost nothing.
-    let end = bytes.len().min(max_chars.saturating_mul(4));
-    let mut text = String::new();
-    let mut chars = 0;
-    for chunk in bytes[..end].utf8_chunks() {
-        for character in chunk.valid().chars() {
-            if chars == max_chars {
-                return with_length(&text, bytes.len());
-            }
-            push(&mut text, character);
-            chars += 1;
-        }
-        for byte in chunk.invalid() {
-            if chars == max_chars {
-                return with_length(&text, bytes.len());
-            }
-            text.push_str(&format!("\\x{byte:02x}"));
-            chars += 1;
-        }
+    let start = first_chars(bytes, max_chars);
+    if start.len() < bytes.len() {
+        with_length(&escaped(start), bytes.len())
+    } else {
+        escaped(start)
     }
-    if end < bytes.len() {
-        return with_length(&text, bytes.len());
-    }
-    text
 }
 
 /// The beginning of a value, without its length.
 pub fn beginning(value: &[u8], max_chars: usize) -> String {
-    let max_bytes = 4 * max_chars;
-    let text = readable(&value[..value.len().min(max_bytes)], max_bytes);
-    shorten(&text, max_chars)
+    // Escaping makes a text longer, so it is cut once more.
+    let start = first_chars(value, max_chars);
+    let text = escaped(start);
+    let shown = String::from_utf8_lossy(first_chars(text.as_bytes(), max_chars));
+    let sign = if start.len() < value.len() || shown.len() < text.len() {
+        "…"
+    } else {
+        ""
+    };
+    format!("{shown}{sign}")
 }
 
-/// The end of a value. In one that is not UTF-8, each byte counts as a character.
+/// The end of a value.
 pub fn ending(value: &[u8], max_chars: usize) -> String {
-    let from = match str::from_utf8(value) {
-        Ok(text) => {
-            let places = text.char_indices().rev().take(max_chars);
-            places.last().map_or(value.len(), |(place, _)| place)
-        }
-        Err(_) => value.len().saturating_sub(max_chars),
-    };
-    let sign = if from > 0 { "…" } else { "" };
-    format!("{sign}{}", readable(&value[from..], max_chars))
+    let end = last_chars(value, max_chars);
+    let sign = if end.len() < value.len() { "…" } else { "" };
+    format!("{sign}{}", escaped(end))
 }
 
 /// A value, shortened in the middle, where it matters least.
 pub fn shortened(bytes: &[u8], max_chars: usize) -> String {
-    // Of a long value, only so much is decoded at each end.
-    const MAX_BYTES: usize = 4_096;
-    let text = if bytes.len() > 2 * MAX_BYTES {
-        readable(&bytes[..MAX_BYTES], MAX_BYTES)
-            + "…"
-            + &readable(&bytes[bytes.len() - MAX_BYTES..], MAX_BYTES)
-    } else {
-        readable(bytes, 2 * MAX_BYTES)
-    };
-    let chars: Vec<char> = text.chars().collect();
-    if chars.len() <= max_chars {
+    let start = first_chars(bytes, max_chars);
+    let text = escaped(start);
+    if start.len() == bytes.len() && first_chars(text.as_bytes(), max_chars).len() == text.len() {
         return text;
     }
     let kept = max_chars.saturating_sub(1);
-    let start: String = chars[..kept.div_ceil(2)].iter().collect();
-    let end: String = chars[chars.len() - kept / 2..].iter().collect();
-    format!("{start}…{end}")
+    let end = escaped(last_chars(bytes, kept / 2));
+    format!(
+        "{}…{}",
+        String::from_utf8_lossy(first_chars(text.as_bytes(), kept.div_ceil(2))),
+        String::from_utf8_lossy(last_chars(end.as_bytes(), kept / 2))
+    )
 }
 
 /// A line, cut if it is very long.
 pub fn clipped(text: &str, max_chars: usize) -> String {
-    cut(text, max_chars).map_or_else(|| text.to_owned(), |start| with_length(start, text.len()))
+    match graphemes(text).nth(max_chars) {
+        Some((end, _)) => with_length(&text[..end], text.len()),
+        None => text.to_owned(),
+    }
+}
+
+/// A key before an arrow or an equals sign. If the key is written from right to left, the sign would otherwise join it, and the value
+/// would end up on the left.
+pub fn isolated(key: &str) -> String {
+    const LEFT_TO_RIGHT_MARK: &str = "\u{200e}";
+    if key.is_ascii() {
+        key.to_owned()
+    } else {
+        format!("{key}{LEFT_TO_RIGHT_MARK}")
+    }
+}
+
+/// The length in bytes of each character. Each byte that is not UTF-8 counts as one.
+fn lengths(bytes: &[u8]) -> Vec<usize> {
+    let mut all = Vec::new();
+    for chunk in bytes.utf8_chunks() {
+        all.extend(graphemes(chunk.valid()).map(|(_, character)| character.len()));
+        all.extend(chunk.invalid().iter().map(|_| 1));
+    }
+    all
+}
+
+fn first_chars(bytes: &[u8], count: usize) -> &[u8] {
+    if bytes.len() <= count {
+        return bytes;
+    }
+    let decoded = &bytes[..bytes.len().min(count.saturating_mul(MAX_GRAPHEME_BYTES))];
+    &bytes[..lengths(decoded).iter().take(count).sum()]
+}
+
+pub(super) fn last_chars(bytes: &[u8], count: usize) -> &[u8] {
+    // Only the beginning of a row of flags tells which letters form a pair, so more is decoded than can be shown.
+    const MAX_DECODED_BYTES: usize = 4_096;
+    if bytes.len() <= count {
+        return bytes;
+    }
+    let decoded = &bytes[bytes.len().saturating_sub(MAX_DECODED_BYTES.max(count))..];
+    &bytes[bytes.len() - lengths(decoded).iter().rev().take(count).sum::<usize>()..]
+}
+
+fn escaped(bytes: &[u8]) -> String {
+    let mut text = String::new();
+    for chunk in bytes.utf8_chunks() {
+        for character in chunk.valid().chars() {
+            push(&mut text, character);
+        }
+        text.extend(chunk.invalid().escape_ascii().map(char::from));
+    }
+    text
 }
 
 fn with_length(text: &str, bytes: usize) -> String {
@@ -145,6 +177,20 @@ mod tests {
         assert_eq!(shortened(b"emma", 4), "emma");
         assert_eq!(shortened(b"war and peace", 8), "war …ace");
         assert_eq!(shortened("書架書架書架".as_bytes(), 5), "書架…書架");
+    }
+
+    #[test]
+    fn a_symbol_of_several_code_points_stays_whole() {
+        for symbol in ["🇧🇷", "👨‍👩‍👧‍👦", "e\u{301}", "👍🏽"] {
+            let long = symbol.repeat(9);
+            let two = symbol.repeat(2);
+            assert_eq!(shortened(long.as_bytes(), 5), format!("{two}…{two}"));
+            assert_eq!(shortened(long.as_bytes(), 9), long);
+            assert_eq!(beginning(long.as_bytes(), 2), format!("{two}…"));
+            assert_eq!(ending(long.as_bytes(), 2), format!("…{two}"));
+            assert!(readable(long.as_bytes(), 2).starts_with(&format!("{two}…")));
+            assert!(clipped(&long, 2).starts_with(&format!("{two}…")));
+        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ use glassraft_run::{Frame, RaftStep};
 
 use crate::shared::key_labels::key_label;
 use crate::shared::names::value;
+use crate::shared::user_text::isolated;
 use crate::texts::{Phrase, Piece, told};
 
 const MAX_KEY_CHARS: usize = 32;
@@ -16,7 +17,7 @@ const MAX_ENTRIES: usize = 16;
 
 /// A value with the label of its key: “emma on shelf 5”, or “x = 1”.
 pub fn in_full(key: &str, value: &str) -> String {
-    told(&value_with_key(key, value))
+    told(&value_with_key(&isolated(key), value))
 }
 
 /// Like [`in_full`], but a book has only its title.

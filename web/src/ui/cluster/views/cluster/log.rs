@@ -211,7 +211,7 @@ fn command(EntryLabel { key, value }: &EntryLabel) -> Html {
     };
     html! {
         <>
-            <tspan class="written-key">{ key }</tspan><tspan class="written-key" dx={ARROW_GAP}>{ "←" }</tspan>
+            <tspan class="written-key">{ words::isolated(key) }</tspan><tspan class="written-key" dx={ARROW_GAP}>{ "←" }</tspan>
             <tspan dx={ARROW_GAP}>{ value }</tspan>
         </>
     }

@@ -246,7 +246,7 @@ fn broken(label: &str, max_lines: usize, fits: impl Fn(&str) -> bool) -> Vec<&st
     let mut lines = Vec::new();
     let mut rest = label;
     while lines.len() < max_lines && !fits(rest) {
-        let places = rest.char_indices().rev().map(|(start, _)| start);
+        let places = texts::graphemes(rest).rev().map(|(start, _)| start);
         let starts = Vec::from_iter(places.take_while(|start| fits(&rest[*start..])));
         let joint = starts
             .iter()

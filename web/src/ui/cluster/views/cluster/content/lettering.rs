@@ -6,6 +6,7 @@ use glassraft_explanation::narration::{Subject, writes_need_keys, writes_number}
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 
+use crate::texts::graphemes;
 use crate::ui::cluster::entry_texts::{EntryLabel, keyed_value, value};
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::words::KnownKeys;
@@ -62,7 +63,7 @@ impl Lettering {
 
     /// Whether an entry has room for all of a value.
     pub(super) fn can_spell(&self, value: &str, usual: f64) -> bool {
-        value.chars().count() <= MAX_CHARS
+        graphemes(value).count() <= MAX_CHARS
             && self.font(value, (self.smallest(usual), usual)).is_some()
     }
 
@@ -86,7 +87,7 @@ impl Lettering {
         });
         let telling = spelled
             .iter()
-            .map(|value| value.chars().count())
+            .map(|value| graphemes(value).count())
             .fold(TELLING_CHARS, usize::max);
         let shrunk = (usual * MIN_SHRUNK).max(self.least);
         let width_em = |text: EntryLabel| text_em(&text.to_string()) + 0.3;

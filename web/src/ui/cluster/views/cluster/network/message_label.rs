@@ -187,7 +187,11 @@ pub(super) fn request(key: &[u8], asked: &Asked) -> String {
     let short_key = (key.len() <= MAX_KEY_CHARS).then(|| shortened(key, MAX_KEY_CHARS));
     match (asked, short_key) {
         (Asked::Write(value), Some(name)) => {
-            format!("{name}←{}", shortened(value, MAX_VALUE_CHARS))
+            format!(
+                "{}←{}",
+                words::isolated(&name),
+                shortened(value, MAX_VALUE_CHARS)
+            )
         }
         (Asked::Write(value), None) => shortened(value, MAX_VALUE_CHARS),
         (Asked::Read, Some(name)) => format!("get {name}"),

@@ -109,9 +109,29 @@ fn a_write_is_one_sheet_whose_code_opens_its_first_step() -> Result<()> {
         let leader = page.leader_after(0)?;
         page.command(leader.id, "etcdctl put /lunch pizza")?;
         let address = open_handout(page)?;
-        check_sheets(page, "write", &["How pizza is replicated", "5 catalogs"])?;
+        check_sheets(
+            page,
+            "write",
+            &["How pizza is replicated", "All five catalogs"],
+        )?;
         page.open(&address[address.find('#').context("a run")?..])?;
         page.wait_for_text("sentence", "appends pizza to its log")
+    })
+}
+
+#[test]
+fn the_handout_of_a_failover_shows_the_crash_and_the_election() -> Result<()> {
+    with_page("handout-failover", "#nodes=3&seed=7", |page| {
+        let old = page.leader_after(0)?;
+        page.command(old.id, "etcdctl put /lunch pizza")?;
+        page.command(old.id, "kill leader")?;
+        page.leader_after(old.term)?;
+        open_handout(page)?;
+        check_sheets(
+            page,
+            "failover",
+            &["An election", "has crashed", "wins a majority"],
+        )
     })
 }
 

@@ -220,7 +220,6 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
         // Names change what is folded, so the picture is held to the nodes once more.
         if place == turn % (SCREENS.len() + SMALL_SCREENS.len())
             && view.picture != ViewKind::Sequence
-            && !screen.names_only
         {
             errors.extend(store.query(|session| marks::check(&drawn, &view, session.run())));
         }

@@ -1,9 +1,6 @@
 # name = Handout
 name = Handout
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = Ein Handout zeigt eine Lektion oder einen Write. Öffne also zuerst eine Lektion oder schreibe einen Wert.
-
 # preview = Handout preview
 preview = Vorschau des Handouts
 
@@ -33,9 +30,6 @@ executed = ausgeführt
 
 # uncommitted = uncommitted
 uncommitted = nicht committet
-
-# missing = missing
-missing = fehlt
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

@@ -40,60 +40,6 @@ an-election = Eine Wahl
 # the-last-seconds = The last few seconds
 the-last-seconds = Die letzten Sekunden
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] beim Primary
-   *[other] in einem Log
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] { $count } Server
-   *[other] { $count ->
-        [one] auf 1 Platte
-       *[other] auf { $count } Platten
-    }
-}
-
-# majority = on { $count }: majority
-majority = auf { $count }: Mehrheit
-
-# committed = committed
-committed = committet
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = { $count ->
-    [one] 1 Katalog
-   *[other] { $count } Kataloge
-}
-
-# failed = unacknowledged
-failed = unbestätigt
-
-# fault = fault
-fault = Fehler
-
-# asks = { $node } campaigns
-asks = { $node } kandidiert
-
-# votes = { $node } votes
-votes = { $node } stimmt zu
-
-# refuses = { $node } refuses
-refuses = { $node } lehnt ab
-
-# leads = { $node } leads
-leads = { $node } führt
-
 # time = at { $seconds } s
 time = bei { $seconds } s
 

@@ -1,7 +1,6 @@
-# A printable handout of a lesson or a write.
+# A printable handout of a lesson, a write, an election or the last seconds.
 
 name = Handout
-nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
 preview = Handout preview
 print = Print
 print-note = Fits A4 or Letter paper. You can also save it as a PDF from the print dialog.
@@ -15,7 +14,6 @@ committed = committed
 # Replaces “committed” for Redis.
 executed = executed
 uncommitted = uncommitted
-missing = missing
 
 # The handout of a write
 write-intro = { $nodes ->

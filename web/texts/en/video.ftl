@@ -20,28 +20,6 @@ an-election = An election
 the-last-seconds = The last few seconds
 
 # Short captions below the thumbnail of each step
-logged = { $system ->
-    [redis] on the primary
-   *[other] in one log
-}
-copies = { $system ->
-    [redis] on { $count } servers
-   *[other] on { $count } disks
-}
-majority = on { $count }: majority
-committed = committed
-applied = { $count ->
-    [one] 1 catalog
-   *[other] { $count } catalogs
-}
-# The client has not received a successful response. The write may still take effect.
-failed = unacknowledged
-fault = fault
-# The node requests votes.
-asks = { $node } campaigns
-votes = { $node } votes
-refuses = { $node } refuses
-leads = { $node } leads
 time = at { $seconds } s
 step = step { $step }
 question = question

@@ -1,9 +1,6 @@
 # name = Handout
 name = Apuntes
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = Los apuntes muestran una lección o una escritura, así que antes abre una lección o escribe un valor.
-
 # preview = Handout preview
 preview = Vista previa de los apuntes
 
@@ -33,9 +30,6 @@ executed = ejecutada
 
 # uncommitted = uncommitted
 uncommitted = sin confirmar
-
-# missing = missing
-missing = falta
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

@@ -40,57 +40,6 @@ an-election = Una elección
 # the-last-seconds = The last few seconds
 the-last-seconds = Los últimos segundos
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] en el primario
-   *[other] en un log
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] en { $count } servidores
-   *[other] en { $count } discos
-}
-
-# majority = on { $count }: majority
-majority = en { $count }: mayoría
-
-# committed = committed
-committed = confirmada
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = { $count ->
-    [one] 1 catálogo
-   *[other] { $count } catálogos
-}
-
-# failed = unacknowledged
-failed = sin OK
-
-# fault = fault
-fault = fallo
-
-# asks = { $node } campaigns
-asks = { $node } pide votos
-
-# votes = { $node } votes
-votes = { $node } vota
-
-# refuses = { $node } refuses
-refuses = { $node } dice no
-
-# leads = { $node } leads
-leads = { $node } lidera
-
 # time = at { $seconds } s
 time = a los { $seconds } s
 

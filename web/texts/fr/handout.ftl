@@ -1,9 +1,6 @@
 # name = Handout
 name = Polycopié
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = Un polycopié présente une leçon ou une écriture : ouvrez d’abord une leçon ou écrivez une valeur.
-
 # preview = Handout preview
 preview = Aperçu du polycopié
 
@@ -33,9 +30,6 @@ executed = exécutée
 
 # uncommitted = uncommitted
 uncommitted = non validée
-
-# missing = missing
-missing = absente
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

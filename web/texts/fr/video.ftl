@@ -40,63 +40,6 @@ an-election = Une élection
 # the-last-seconds = The last few seconds
 the-last-seconds = Les dernières secondes
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] sur le primaire
-   *[other] dans un journal
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] { $count ->
-        [one] sur { $count } serveur
-       *[other] sur { $count } serveurs
-    }
-   *[other] { $count ->
-        [one] sur { $count } disque
-       *[other] sur { $count } disques
-    }
-}
-
-# majority = on { $count }: majority
-majority = sur { $count } : majorité
-
-# committed = committed
-committed = validée
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = { $count ->
-    [one] { $count } catalogue
-   *[other] { $count } catalogues
-}
-
-# failed = unacknowledged
-failed = non confirmée
-
-# fault = fault
-fault = incident
-
-# asks = { $node } campaigns
-asks = { $node } candidat
-
-# votes = { $node } votes
-votes = { $node } vote
-
-# refuses = { $node } refuses
-refuses = { $node } refuse
-
-# leads = { $node } leads
-leads = { $node } leader
-
 # time = at { $seconds } s
 time = à { $seconds } s
 

@@ -1,9 +1,6 @@
 # name = Handout
 name = 配布資料
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = 配布資料にはレッスンか書き込みを載せます。先にレッスンを開くか、値を書き込んでください。
-
 # preview = Handout preview
 preview = 配布資料のプレビュー
 
@@ -33,9 +30,6 @@ executed = 実行済み
 
 # uncommitted = uncommitted
 uncommitted = 未コミット
-
-# missing = missing
-missing = 欠落
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

@@ -40,54 +40,6 @@ an-election = 選挙
 # the-last-seconds = The last few seconds
 the-last-seconds = 直近の数秒
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] プライマリのみ
-   *[other] 1台のログ
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] サーバー{ $count }台
-   *[other] ディスク{ $count }台
-}
-
-# majority = on { $count }: majority
-majority = { $count }台：過半数
-
-# committed = committed
-committed = コミット
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = カタログ{ $count }台
-
-# failed = unacknowledged
-failed = OKなし
-
-# fault = fault
-fault = 障害
-
-# asks = { $node } campaigns
-asks = { $node }が立候補
-
-# votes = { $node } votes
-votes = { $node }が投票
-
-# refuses = { $node } refuses
-refuses = { $node }が拒否
-
-# leads = { $node } leads
-leads = { $node }が当選
-
 # time = at { $seconds } s
 time = { $seconds }秒
 

@@ -1,9 +1,6 @@
 # name = Handout
 name = Apostila
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = A apostila mostra uma lição ou uma escrita, então primeiro abra uma lição ou escreva um valor.
-
 # preview = Handout preview
 preview = Prévia da apostila
 
@@ -33,9 +30,6 @@ executed = executada
 
 # uncommitted = uncommitted
 uncommitted = não efetivada
-
-# missing = missing
-missing = ausente
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

@@ -40,63 +40,6 @@ an-election = Uma eleição
 # the-last-seconds = The last few seconds
 the-last-seconds = Os últimos segundos
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] no primário
-   *[other] em um log
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] { $count ->
-        [1] em 1 servidor
-       *[other] em { $count } servidores
-    }
-   *[other] { $count ->
-        [1] em 1 disco
-       *[other] em { $count } discos
-    }
-}
-
-# majority = on { $count }: majority
-majority = em { $count }: maioria
-
-# committed = committed
-committed = efetivada
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = { $count ->
-    [1] 1 catálogo
-   *[other] { $count } catálogos
-}
-
-# failed = unacknowledged
-failed = não confirmada
-
-# fault = fault
-fault = falha
-
-# asks = { $node } campaigns
-asks = { $node } pede votos
-
-# votes = { $node } votes
-votes = { $node } vota
-
-# refuses = { $node } refuses
-refuses = { $node } nega
-
-# leads = { $node } leads
-leads = { $node } lidera
-
 # time = at { $seconds } s
 time = aos { $seconds } s
 

@@ -1,9 +1,6 @@
 # name = Handout
 name = 讲义
 
-# nothing-yet = A handout shows a lesson or a write, so open a lesson or write a value first.
-nothing-yet = 讲义展示的是一节课或一次写入，请先打开一节课或写入一个值。
-
 # preview = Handout preview
 preview = 讲义预览
 
@@ -33,9 +30,6 @@ executed = 已执行
 
 # uncommitted = uncommitted
 uncommitted = 未提交
-
-# missing = missing
-missing = 缺失
 
 # write-intro = { $nodes ->
 #     [one] A client writes to the catalog of a single { $system } node.

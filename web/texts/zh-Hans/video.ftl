@@ -40,54 +40,6 @@ an-election = 一次选举
 # the-last-seconds = The last few seconds
 the-last-seconds = 最后几秒
 
-# logged = { $system ->
-#     [redis] on the primary
-#    *[other] in one log
-# }
-logged = { $system ->
-    [redis] 在主节点上
-   *[other] 在一份日志中
-}
-
-# copies = { $system ->
-#     [redis] on { $count } servers
-#    *[other] on { $count } disks
-# }
-copies = { $system ->
-    [redis] { $count } 台服务器
-   *[other] { $count } 块磁盘
-}
-
-# majority = on { $count }: majority
-majority = { $count } 份：多数派
-
-# committed = committed
-committed = 已提交
-
-# applied = { $count ->
-#     [one] 1 catalog
-#    *[other] { $count } catalogs
-# }
-applied = { $count } 份目录
-
-# failed = unacknowledged
-failed = 未确认
-
-# fault = fault
-fault = 故障
-
-# asks = { $node } campaigns
-asks = { $node } 竞选
-
-# votes = { $node } votes
-votes = { $node } 投票
-
-# refuses = { $node } refuses
-refuses = { $node } 拒绝
-
-# leads = { $node } leads
-leads = { $node } 当选
-
 # time = at { $seconds } s
 time = { $seconds } 秒时
 

@@ -1,6 +1,7 @@
 //! What a video or a handout is about, and how a video is saved.
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::Micros;
+use glassraft_explanation::story::Stage;
 
 /// The part of a run that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,23 +34,8 @@ impl VideoSubject {
 /// What has happened at a moment at which a video stands still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepName {
-    /// The leader has the write.
-    Logged,
-    /// This many nodes have the write, but they are not a majority.
-    Copies(usize),
-    /// This many nodes have the write, and they are a majority.
-    Majority(usize),
-    Committed,
-    /// This many nodes have applied the write to their catalogs.
-    Applied(usize),
-    /// The write's client has received no OK.
-    Failed,
-    /// What leads to an election, or interrupts a write.
-    Fault,
-    Asks(NodeId),
-    Votes(NodeId),
-    Refuses(NodeId),
-    Leads(NodeId),
+    /// A step of the app, in this stage of a write or an election.
+    Stage(Stage),
     /// Any other moment.
     Time(Micros),
     /// A pause in the step of a lesson with this index.

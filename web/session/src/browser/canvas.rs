@@ -28,11 +28,12 @@ impl Canvas {
         Ok(Self { element, context })
     }
 
-    /// Draws an SVG file at `scale` times its size, and resizes the canvas to fit.
-    pub async fn draw(&self, svg: &str, scale: u32) -> Result<(), JsValue> {
+    /// Draws an SVG file at the smallest multiple of its size that has `least_width` pixels, and resizes the canvas to fit.
+    pub async fn draw(&self, svg: &str, least_width: u32) -> Result<(), JsValue> {
         let image = HtmlImageElement::new()?;
         image.set_src(&svg_address(svg));
         JsFuture::from(image.decode()).await?;
+        let scale = least_width.div_ceil(image.natural_width().max(1));
         let width = image.natural_width() * scale;
         let height = image.natural_height() * scale;
         self.element.set_width(width);

@@ -171,17 +171,17 @@ fn background_of(element: &Element) -> Result<String, JsValue> {
     }
 }
 
-/// Saves an SVG file as a PNG file of `scale` times its size to the user's downloads.
-pub fn download_png(name: &'static str, svg: String, scale: u32) {
+/// Saves an SVG file as a PNG file that is at least `least_width` pixels wide to the user's downloads.
+pub fn download_png(name: &'static str, svg: String, least_width: u32) {
     spawn_local(async move {
-        if let Ok(file) = png(&svg, scale).await {
+        if let Ok(file) = png(&svg, least_width).await {
             download(name, "image/png", &file);
         }
     });
 }
 
-async fn png(svg: &str, scale: u32) -> Result<Vec<u8>, JsValue> {
+async fn png(svg: &str, least_width: u32) -> Result<Vec<u8>, JsValue> {
     let canvas = Canvas::new()?;
-    canvas.draw(svg, scale).await?;
+    canvas.draw(svg, least_width).await?;
     canvas.png().await
 }

@@ -2,10 +2,10 @@
 
 use glassraft_explanation::narration::Subject;
 use glassraft_lessons::lesson::{Pause, PlayedLesson, SpanStyle, Text};
-use glassraft_world::SystemKind;
 
+use crate::cluster::captions::phases;
 use crate::model::{StepName, VideoFormat, VideoSubject};
-use crate::texts::{self, Phrase, Piece, numbers::seconds, phrase, video};
+use crate::texts::{self, Phrase, Piece, numbers::seconds, video};
 
 use super::names::named;
 
@@ -38,19 +38,9 @@ pub fn title(subject: VideoSubject, written: Option<&Subject>, lesson: &str) -> 
 }
 
 /// The few words below the picture of a step.
-pub fn step(system: SystemKind, name: StepName) -> Phrase {
+pub fn step(name: StepName) -> Phrase {
     match name {
-        StepName::Logged => video::logged(system),
-        StepName::Copies(count) => phrase!(video::Copies, count, system),
-        StepName::Majority(count) => video::majority(count),
-        StepName::Committed => video::committed().into(),
-        StepName::Applied(count) => video::applied(count),
-        StepName::Failed => video::failed().into(),
-        StepName::Fault => video::fault().into(),
-        StepName::Asks(node) => video::asks(node),
-        StepName::Votes(node) => video::votes(node),
-        StepName::Refuses(node) => video::refuses(node),
-        StepName::Leads(node) => video::leads(node),
+        StepName::Stage(stage) => phases::title(stage).into(),
         StepName::Time(at) => video::time(seconds(at, 1)),
         StepName::Lesson(step) => video::step(step + 1),
         StepName::Question => video::question().into(),

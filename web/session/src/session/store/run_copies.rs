@@ -103,8 +103,8 @@ impl RunCopies {
         self.lesson.as_ref()?.query(Session::lesson_view)
     }
 
-    /// A store that shows a picture, until the next one is asked for. A film is captioned by its phases, whereas a picture on
-    /// paper has the sentence about its exact moment.
+    /// A store that shows a picture, until the next one is asked for. A step of the app has its own caption. Otherwise, a film is
+    /// captioned by its phases, whereas a picture on paper has the sentence about its exact moment.
     pub fn show(&self, shot: &Shot, is_film: bool) -> Result<Store, CommandError> {
         let store = self.store(shot);
         let mut view = (*store.view()).clone();
@@ -130,6 +130,12 @@ impl RunCopies {
                 .playback
                 .look_ahead(&session.player.branches, &directions, || false);
             session.player.tell(Speed::default(), true);
+        }
+        if let Some(step) = &shot.still {
+            session
+                .player
+                .playback
+                .tell_step(session.player.branches.run(), step.clone());
         }
         drop(borrowed);
         store.show_detached(view);

@@ -18,15 +18,10 @@ use super::roles::RolesPicture;
 use super::sequence::SequencePicture;
 
 /// The picture of the run, or the chart that a lesson shows in its place.
-pub(crate) fn picture_or_chart(
-    view: &View,
-    kind: DisplayKind,
-    size: Size,
-    names_only: bool,
-) -> Html {
+pub(crate) fn picture_or_chart(view: &View, kind: DisplayKind, size: Size) -> Html {
     match view.lesson_chart() {
         Some(experiment) => html! { <ExperimentChart {experiment} {size} /> },
-        None => html! { <BarePicture {kind} {size} {names_only} /> },
+        None => html! { <BarePicture {kind} {size} /> },
     }
 }
 
@@ -34,18 +29,11 @@ pub(crate) fn picture_or_chart(
 pub(super) struct BarePictureProps {
     pub(super) kind: DisplayKind,
     pub(super) size: Size,
-    /// Whether nodes leave out their roles and terms.
-    #[prop_or_default]
-    pub(super) names_only: bool,
 }
 
 #[component]
 pub(super) fn BarePicture(props: &BarePictureProps) -> Html {
-    let BarePictureProps {
-        kind,
-        size,
-        names_only,
-    } = *props;
+    let BarePictureProps { kind, size } = *props;
     let needs = use_needs();
     let layout = Layout::new(&needs, size, kind);
     let picture = use_view(|view| view.picture);
@@ -60,7 +48,7 @@ pub(super) fn BarePicture(props: &BarePictureProps) -> Html {
         ViewKind::Logs => html! { <LogsPicture {size} {kind} /> },
         ViewKind::Sequence => html! { <SequencePicture {size} {kind} /> },
         _ => html! {
-            <ClusterPicture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
+            <ClusterPicture layout={Rc::new(layout)} glides=false shows_all=false on_point={Callback::noop()}
             on_entry={Callback::noop()} open_menu={Callback::noop()} />
         },
     }

@@ -78,8 +78,7 @@ use sequence::SequencePicture;
 use switch::ViewSwitch;
 
 /// The buttons, the hints and what else only takes clicks, as a CSS selector. They are no part of an exported picture.
-pub(crate) const CONTROLS: &str =
-    ".dots, .head-dots, .node-hint, .way-back, .plot, .arrow-reach, .told-event";
+pub(crate) const CONTROLS: &str = ".dots, .head-dots, .node-hint, .first-click, .click-cue, .invitation, .selector, .way-back, .plot, .arrow-reach, .told-event";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ViewsProps {

@@ -16,7 +16,6 @@ pub(crate) struct Screen {
     pub(crate) name: &'static str,
     kind: DisplayKind,
     size: Size,
-    pub(crate) names_only: bool,
 }
 
 /// The views of a page on a laptop, of a projector of 1280 × 720, and of a phone of 390 × 844.
@@ -34,10 +33,7 @@ pub(crate) const SMALL_SCREENS: [Screen; 6] = [
     screen("vote", DisplayKind::Page, 390.0, 290.0),
     screen("voting phone", DisplayKind::Page, 390.0, 320.0),
     screen("question on a phone", DisplayKind::Page, 390.0, 174.0),
-    Screen {
-        names_only: true,
-        ..screen("paper", DisplayKind::Page, 470.0, 236.0)
-    },
+    screen("paper", DisplayKind::Page, 470.0, 236.0),
 ];
 
 impl Screen {
@@ -54,12 +50,7 @@ impl Screen {
 
 const fn screen(name: &'static str, kind: DisplayKind, width: f64, height: f64) -> Screen {
     let size = Size { width, height };
-    Screen {
-        name,
-        kind,
-        size,
-        names_only: false,
-    }
+    Screen { name, kind, size }
 }
 
 #[derive(PartialEq, Properties)]
@@ -70,15 +61,10 @@ struct StillProps {
 
 #[component]
 fn Still(props: &StillProps) -> Html {
-    let Screen {
-        kind,
-        size,
-        names_only,
-        ..
-    } = props.screen;
+    let Screen { kind, size, .. } = props.screen;
     html! {
         <ContextProvider<Store> context={props.store.clone()}>
-            <CaptionBar /><BarePicture {kind} {size} {names_only} />
+            <CaptionBar /><BarePicture {kind} {size}  />
         </ContextProvider<Store>>
     }
 }

@@ -18,8 +18,8 @@ const DRAWING: &str = ".picture svg";
 /// The drawing of a table of logs, which the dialog shows because the editor has a grid of buttons instead.
 const TABLE: &str = ".shared-table svg";
 
-/// The size of the PNG picture relative to the page, so that it is sharp on a slide.
-const PNG_SCALE: u32 = 2;
+/// The least width of a PNG picture, which is that of a projector.
+const PNG_WIDTH_PX: u32 = 1_920;
 
 #[component]
 pub(super) fn Pictures() -> Html {
@@ -28,7 +28,7 @@ pub(super) fn Pictures() -> Html {
     let save_svg = save_as_svg(&store);
     let save_png = Callback::from(move |_: MouseEvent| {
         if let Some(svg) = picture(&store) {
-            browser::download_png("glassraft.png", svg, PNG_SCALE);
+            browser::download_png("glassraft.png", svg, PNG_WIDTH_PX);
         }
     });
     html! {

@@ -199,7 +199,7 @@ impl Writer {
     }
 
     async fn write(&mut self, svg: &str, ms: u32) -> Result<(), Failure> {
-        self.canvas.draw(svg, 1).await?;
+        self.canvas.draw(svg, self.size.0.into()).await?;
         match &mut self.content {
             Content::Gif(gif) => gif.add(self.canvas.pixels()?, ms)?,
             Content::Mp4(video) | Content::WebM(video) => video.add(&self.canvas, ms).await?,

@@ -1,10 +1,10 @@
-//! The part of *Share* that prints a lesson or a write.
+//! The part of *Share* that prints whatever a video can show.
 
 use glassraft_component::component;
 use yew::prelude::*;
 
 use crate::model::VideoSubject;
-use crate::texts::{handout, video};
+use crate::texts::video;
 use crate::ui::shared::widgets::PtrEq;
 use crate::words;
 
@@ -12,11 +12,8 @@ use super::choices::{Choice, choices};
 use super::drawing::{Order, use_drawing};
 use super::picture::Look;
 use super::print_form::PrintForm;
-use super::run_copies::{RunCopiesProps, use_run_copies, video_of};
+use super::run_copies::{RunCopiesProps, default_video, use_run_copies, video_of};
 use super::sheet::Sheet;
-
-/// The subjects of a handout, in the order in which they are offered.
-const SUBJECTS: [VideoSubject; 2] = [VideoSubject::Lesson, VideoSubject::Write];
 
 #[component]
 pub(crate) fn Handout() -> Html {
@@ -24,10 +21,10 @@ pub(crate) fn Handout() -> Html {
         Ok(copies) => copies,
         Err(status) => return html! { <p role="status">{ status }</p> },
     };
-    let first = SUBJECTS.into_iter().find_map(|of| video_of(&copies, of));
+    let first = video_of(&copies, VideoSubject::Lesson).or_else(|| default_video(&copies));
     match first.cloned().map(PtrEq) {
         Some(first) => html! { <Printer {copies} {first} /> },
-        None => html! { <p data-testid="no-handout">{ handout::nothing_yet() }</p> },
+        None => html! { <p data-testid="no-handout">{ video::nothing_yet() }</p> },
     }
 }
 
@@ -48,7 +45,7 @@ fn Printer(props: &RunCopiesProps) -> Html {
     let drawn = drawing.pictures.borrow().len();
     let failure = drawing.result.borrow().clone().and_then(Result::err);
     let is_ready = drawn == drawing.total;
-    let subjects = SUBJECTS.map(|each| {
+    let subjects = VideoSubject::ALL.map(|each| {
         let is_possible = video_of(copies, each).is_some();
         let missing = if is_possible {
             ""

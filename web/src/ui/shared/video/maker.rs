@@ -7,7 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::model::{VideoFormat, VideoSubject};
-use crate::session::{RunCopies, Video, use_store};
+use crate::session::{Video, use_store};
 use crate::texts::{self, phrase, video};
 use crate::ui::shared::widgets::{Button, PtrEq, phrase_html};
 use crate::{browser, words};
@@ -16,7 +16,7 @@ use super::choices::{Choice, choices};
 use super::drawing::{Drawing, Order, use_drawing};
 use super::picture::{Look, video_size};
 use super::preview::{Preview, seconds};
-use super::run_copies::{RunCopiesProps, title, use_run_copies, video_of};
+use super::run_copies::{RunCopiesProps, default_video, title, use_run_copies, video_of};
 
 const WIDTHS: [u16; 3] = [960, 1_280, 1_920];
 
@@ -29,20 +29,6 @@ pub(crate) fn VideoMaker() -> Html {
     match default_video(&copies).cloned().map(PtrEq) {
         Some(first) => html! { <Maker {copies} {first} /> },
         None => html! { <p data-testid="no-film">{ video::nothing_yet() }</p> },
-    }
-}
-
-/// The write or the election, whichever began later. A lesson with charts is about neither.
-fn default_video(copies: &RunCopies) -> Option<&Rc<Video>> {
-    let short = [VideoSubject::Write, VideoSubject::Election].map(|of| video_of(copies, of));
-    let all = short.into_iter().flatten();
-    let newest = all.max_by_key(|video| video.shots[0].moment().events);
-    let has_charts = copies
-        .lesson()
-        .is_some_and(|it| it.charts.iter().any(Option::is_some));
-    match newest {
-        Some(video) if !has_charts => Some(video),
-        _ => copies.videos.last(),
     }
 }
 
@@ -119,7 +105,7 @@ fn Maker(props: &RunCopiesProps) -> Html {
     html! {
         <div class="video-maker" data-testid="film">
             <h3>{ phrase_html(&title(copies, &chosen)) }</h3>
-            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system}
+            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()}
                 drawing={drawing.clone()} {drawn} />
             <div class="video-choices">
                 { choices(("film-of", video::show()), subjects.into(), *subject, &subject) }

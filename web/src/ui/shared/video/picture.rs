@@ -143,7 +143,7 @@ fn paper(view: &View) -> Html {
         width: PAPER.0.into(),
         height: PAPER.1.into(),
     };
-    html! { <g class="picture">{ picture_or_chart(view, DisplayKind::Page, size, true) }</g> }
+    html! { <g class="picture">{ picture_or_chart(view, DisplayKind::Page, size) }</g> }
 }
 
 /// Draws a picture of a video. The line for a rule keeps its room while it is empty, so that the picture does not jump.
@@ -166,7 +166,7 @@ fn screen(view: &View, text: &Phrase, rule: Option<&DecidingRule>) -> Html {
             <rect class="ground" width="100%" height="100%" />
             <g class="told" font-size={px(font)}>{ for lines.into_iter().enumerate().map(line) }</g>
             <g class="picture" transform={format!("translate(0 {TEXT_HEIGHT})")}>
-                { picture_or_chart(view, DisplayKind::Projected, size, false) }
+                { picture_or_chart(view, DisplayKind::Projected, size) }
             </g>
             { for rule.map(|rule| rule_line(rule, TEXT_HEIGHT + size.height)) }
         </>

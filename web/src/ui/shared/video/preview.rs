@@ -1,7 +1,7 @@
 //! The video as far as it is drawn, and a small picture of each step.
 
 use glassraft_component::component;
-use glassraft_world::SystemKind;
+
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub(super) fn seconds(ms: u32) -> u32 {
 #[derive(PartialEq, Properties)]
 pub(super) struct PreviewProps {
     pub(super) video: PtrEq<Video>,
-    pub(super) system: SystemKind,
+
     pub(super) drawing: PtrEq<Drawing>,
     /// The number of the video's pictures that have been drawn so far.
     pub(super) drawn: usize,
@@ -31,7 +31,6 @@ pub(super) struct PreviewProps {
 pub(super) fn Preview(props: &PreviewProps) -> Html {
     let PreviewProps {
         video,
-        system,
         drawing,
         drawn,
     } = props;
@@ -68,7 +67,7 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
             <li key={of}>
                 <button type="button" data-testid="film-step" data-repeats="true" disabled={picture.is_none()}
                     aria-current={is_present.then_some("step")} {onclick}>
-                    <Image {picture} />{ words::video::step(*system, name).text() }
+                    <Image {picture} />{ words::video::step(name).text() }
                 </button>
             </li>
         }

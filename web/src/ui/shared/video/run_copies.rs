@@ -57,3 +57,17 @@ pub(super) fn title(copies: &RunCopies, video: &Video) -> Phrase {
         .unwrap_or_default();
     words::video::title(video.subject, video.written.as_ref(), &lesson)
 }
+
+/// The write or the election, whichever began later. A lesson with charts is about neither.
+pub(super) fn default_video(copies: &RunCopies) -> Option<&Rc<Video>> {
+    let short = [VideoSubject::Write, VideoSubject::Election].map(|of| video_of(copies, of));
+    let all = short.into_iter().flatten();
+    let newest = all.max_by_key(|video| video.shots[0].moment().events);
+    let has_charts = copies
+        .lesson()
+        .is_some_and(|it| it.charts.iter().any(Option::is_some));
+    match newest {
+        Some(video) if !has_charts => Some(video),
+        _ => copies.videos.last(),
+    }
+}

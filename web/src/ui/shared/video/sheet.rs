@@ -7,7 +7,7 @@ use glassraft_lessons::lesson::{PlayedLesson, ViewKind};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::StepName;
+use crate::model::{StepName, VideoSubject};
 use crate::session::{LessonView, RunCopies, Video, View, use_store};
 use crate::texts::{Phrase, handout, phrase};
 use crate::ui::learn::lessons::{paragraphs, text_html};
@@ -137,21 +137,28 @@ fn lesson(video: &Video, drawing: &Drawing, lesson: &LessonView) -> Content {
     content
 }
 
-fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
+/// The content of a handout about the user's own run.
+fn own_run(video: &Video, drawing: &Drawing, view: &View) -> Content {
     let system = view.setup.system;
     let step = |(number, (picture, name))| Step {
         number,
         picture,
         is_asked: false,
         is_answer: false,
-        heading: phrase_html(&words::video::step(system, name)),
+        heading: phrase_html(&words::video::step(name)),
         text: html! { <p>{ for drawing.picture(picture).map(|drawn| phrase_html(&drawn.text)) }</p> },
     };
     let steps: Vec<Step> = (1..).zip(video.steps()).map(step).collect();
     let keeps_rules = view.modifications().is_empty();
-    let is_known = keeps_rules && system != SystemKind::Maelstrom;
+    let is_write = video.subject == VideoSubject::Write;
+    let is_known = is_write && keeps_rules && system != SystemKind::Maelstrom;
+    let intro = phrase!(
+        handout::WriteIntro,
+        system = system.name(),
+        nodes = view.cluster_size()
+    );
     Content {
-        intro: html! { <p>{ phrase!(handout::WriteIntro, system = system.name(), nodes = view.cluster_size()).text() }</p> },
+        intro: html! { if is_write { <p>{ intro.text() }</p> } },
         opens: (1, steps[0].picture),
         steps,
         questions: Vec::new(),
@@ -182,8 +189,8 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     } = props;
     let view = use_store().view();
     let content = match copies.lesson() {
-        Some(shown) if video.written.is_none() => lesson(video, drawing, &shown),
-        _ => write(video, drawing, &view),
+        Some(shown) if video.subject == VideoSubject::Lesson => lesson(video, drawing, &shown),
+        _ => own_run(video, drawing, &view),
     };
     let (opened, picture) = content.opens;
     let fragment = use_memo(video.clone(), |_| copies.fragment(&video.shots[picture]));
@@ -232,7 +239,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
                     <span>{ handout::legend() }</span>
                     { key("committed", if system == SystemKind::Redis { handout::executed() } else { handout::committed() }) }
                     { key("uncommitted", handout::uncommitted()) }
-                    { key("missing", handout::missing()) }
+
                 </p>
             }
             <footer>

@@ -91,7 +91,7 @@ fn use_unfinished_chart() -> bool {
 async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
     let content = html! {
         <ContextProvider<Store> context={store.clone()}>
-            { picture_or_chart(&store.view(), DisplayKind::Page, SIZE, false) }
+            { picture_or_chart(&store.view(), DisplayKind::Page, SIZE) }
         </ContextProvider<Store>>
     };
     let read = || browser::svg_file(DRAWING, CONTROLS, texts::language(), "", "");

@@ -1,6 +1,6 @@
 //! The phases of a story are the captions of its video, so each needs the time to be read.
 
-use glassraft_explanation::story::Stories;
+use glassraft_explanation::story::{Phase, Stories};
 use glassraft_run::Run;
 use glassraft_share::Position;
 
@@ -12,8 +12,19 @@ use crate::texts::Voice;
 
 use super::shots::Shot;
 
+pub(super) fn reading_time_ms(run: &Run, phase: &Phase) -> u32 {
+    let Some(told) = ToldPhase::new(run, phase.clone()) else {
+        return 0;
+    };
+    let ms = reading_ms(
+        &told.caption(Voice::Technical, run.setup()),
+        Speed::default(),
+    );
+    u32::try_from(whole_us(1_000.0 * ms) / 1_000).unwrap_or(0)
+}
+
 /// Gives each phase a picture, and holds its longest picture until the caption has been read.
-pub(super) fn wait_for_captions(run: &Run, shots: &mut Vec<Shot>) {
+pub(super) fn wait_for_captions(run: &Run, stories: &Stories, shots: &mut Vec<Shot>) {
     let Some((start, end)) = shots
         .first()
         .map(Shot::moment)
@@ -21,8 +32,6 @@ pub(super) fn wait_for_captions(run: &Run, shots: &mut Vec<Shot>) {
     else {
         return;
     };
-    let mut stories = Stories::new(run);
-    stories.read(run, run.trace().count_until(end.at));
     let mut phases = Vec::from_iter(
         stories
             .phases()
@@ -31,28 +40,16 @@ pub(super) fn wait_for_captions(run: &Run, shots: &mut Vec<Shot>) {
     );
     phases.dedup_by_key(|phase| phase.at);
     let mut next = shots.len();
-    for told in phases
-        .into_iter()
-        .filter_map(|phase| ToldPhase::new(run, phase.clone()))
-    {
-        let events = told.phase.events;
-        let at = told.phase.at;
+    for phase in phases {
+        let Phase { events, at, .. } = *phase;
         let first = shots.partition_point(|shot| shot.moment.at < at);
         if first == next {
             shots.insert(first, Shot::at(Position { events, at }));
             next += 1;
         }
         let own = &mut shots[first..next];
-        let needed_us = whole_us(
-            1_000.0
-                * reading_ms(
-                    &told.caption(Voice::Technical, run.setup()),
-                    Speed::default(),
-                ),
-        );
-        let missing_ms = u32::try_from(needed_us / 1_000)
-            .unwrap_or(0)
-            .saturating_sub(own.iter().map(|shot| shot.ms).sum());
+        let missing_ms =
+            reading_time_ms(run, phase).saturating_sub(own.iter().map(|shot| shot.ms).sum());
         if let Some(longest) = own.iter_mut().max_by_key(|shot| shot.ms) {
             longest.ms += missing_ms;
         }

@@ -1,6 +1,7 @@
 //! The pictures of a video: where it stands still, and the motion in between.
 
 use glassraft_explanation::narration::Subject;
+use glassraft_explanation::story::Phase;
 use glassraft_run::Run;
 use glassraft_share::Position;
 
@@ -37,6 +38,8 @@ pub struct Shot {
     pub ms: u32,
     /// The name of the step, if the picture shows one.
     pub step: Option<StepName>,
+    /// The step of the app that the picture shows, whose caption it has.
+    pub(crate) still: Option<Phase>,
     /// Whether the picture shows a fault or a repair between two steps, which explains the pictures after it.
     pub(super) is_cause: bool,
 }
@@ -50,6 +53,7 @@ impl Shot {
             text: None,
             ms: PICTURE_MS,
             step: None,
+            still: None,
             is_cause: false,
         }
     }

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::Console;
+use glassraft_explanation::story::Stage;
 use glassraft_lessons::lesson::{LessonSource, built_in_lessons};
 use glassraft_run::{Run, systems};
 use glassraft_share::Position;
@@ -41,20 +42,19 @@ fn video(system: SystemKind, seed: u64, lines: &[&str], subject: VideoSubject) -
     (run, video)
 }
 
-fn names(video: &Video) -> Vec<StepName> {
-    video.steps().map(|(_, name)| name).collect()
+fn stages(video: &Video) -> Vec<Stage> {
+    let of_step = |(_, name)| match name {
+        StepName::Stage(stage) => stage,
+        other => panic!("{other:?} is no step of the app"),
+    };
+    video.steps().map(of_step).collect()
 }
 
 #[test]
 fn a_write_goes_from_one_log_to_all_catalogs() {
-    use StepName::{Applied, Committed, Copies, Logged, Majority};
+    use Stage::{Answer, Catalogs, Copies, Majority, Request, Rest};
     let expected = [
-        Logged,
-        Copies(2),
-        Majority(3),
-        Committed,
-        Applied(2),
-        Applied(5),
+        Request, Copies, Majority, Majority, Majority, Answer, Catalogs, Rest,
     ];
     // The same value was written before, and the video begins in the middle of the write or long after it.
     for last in ["run 30ms", "sleep 20"] {
@@ -67,9 +67,9 @@ fn a_write_goes_from_one_log_to_all_catalogs() {
                 last,
             ];
             let (_, video) = video(SystemKind::Etcd, seed, &lines, VideoSubject::Write);
-            assert_eq!(names(&video), expected, "seed {seed}, {last}");
+            assert_eq!(stages(&video), expected, "seed {seed}, {last}");
             let ms = video.duration_ms();
-            assert!((11_000..15_000).contains(&ms), "seed {seed}: {ms} ms");
+            assert!((20_000..32_000).contains(&ms), "seed {seed}: {ms} ms");
         }
     }
 }
@@ -78,8 +78,14 @@ fn a_write_goes_from_one_log_to_all_catalogs() {
 fn a_write_without_a_majority_ends_when_its_client_gives_up() {
     let lines = ["partition minority", "etcdctl put a 1"];
     let (_, video) = video(SystemKind::Etcd, 7, &lines, VideoSubject::Write);
-    let expected = [StepName::Logged, StepName::Copies(2), StepName::Failed];
-    assert_eq!(names(&video), expected);
+    let expected = [
+        Stage::Request,
+        Stage::Copies,
+        Stage::Majority,
+        Stage::Majority,
+        Stage::Answer,
+    ];
+    assert_eq!(stages(&video), expected);
 }
 
 #[test]
@@ -96,12 +102,12 @@ fn the_write_of_each_system_ends_on_all_nodes() {
                 .filter(|node| node.held(key.as_bytes()).is_some());
             with_value.count()
         };
-        assert!(has_value(0) <= 1, "{system:?}: {:?}", names(&video));
+        assert!(has_value(0) <= 1, "{system:?}: {:?}", stages(&video));
         assert_eq!(
             has_value(video.shots.len() - 1),
             5,
             "{system:?}: {:?}",
-            names(&video)
+            stages(&video)
         );
     }
 }
@@ -113,10 +119,20 @@ fn an_election_goes_from_the_crash_to_the_new_leader() {
             let lines = ["kill leader", last];
             let (run, video) = video(SystemKind::Etcd, seed, &lines, VideoSubject::Election);
             let leader = run.frame().leader().expect("four nodes elect one").node;
-            let names = names(&video);
-            assert_eq!(names[0], StepName::Fault, "seed {seed}");
-            assert!(matches!(names[1], StepName::Asks(_)), "seed {seed}");
-            assert_eq!(names.last(), Some(&StepName::Leads(leader)), "seed {seed}");
+            let stages = stages(&video);
+            assert_eq!(
+                stages[..3],
+                [Stage::Crash, Stage::Timers, Stage::Candidate],
+                "seed {seed}"
+            );
+            assert_eq!(stages.last(), Some(&Stage::Winner), "seed {seed}");
+            let end = video.shots[video.shots.len() - 1].moment;
+            let frame = run.frame_after(end.events).expect("it is recorded");
+            assert_eq!(
+                frame.leader().map(|own| own.node),
+                Some(leader),
+                "seed {seed}"
+            );
         }
     }
 }
@@ -142,9 +158,6 @@ fn a_video_stands_still_at_a_power_failure() {
         });
         let held = dark.unwrap_or_else(|| panic!("{subject:?} leaves out the crash"));
         assert!(held.ms == CAUSE_MS || held.step.is_some(), "{subject:?}");
-        if subject == VideoSubject::Write {
-            assert_eq!(held.step, Some(StepName::Fault));
-        }
     }
 }
 

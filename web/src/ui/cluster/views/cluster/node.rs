@@ -24,8 +24,6 @@ use super::node_label::NodeLabel;
 pub(super) struct NodeProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
-    /// Whether the node leaves out its role and its term.
-    pub(super) names_only: bool,
     /// What the node's disk has kept and what its catalog says, for screen readers.
     pub(super) catalog: String,
     pub(super) open_menu: Callback<MenuTarget>,
@@ -36,7 +34,6 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let NodeProps {
         node: id,
         layout,
-        names_only,
         catalog,
         open_menu,
     } = props;
@@ -53,12 +50,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     };
     let (role, term) = match unknown_role {
         Some(reason) => (Some(reason.to_owned()), None),
-        None => introduced(
-            role_and_term(&look, voice, system),
-            &look,
-            &named,
-            *names_only,
-        ),
+        None => introduced(role_and_term(&look, voice, system), &look, &named),
     };
     let label = NodeLabel::new(&look, role, term, layout);
     let mut said = description(
@@ -151,19 +143,15 @@ fn role_and_term(
     )
 }
 
-/// Leaves out the role or the term if a lesson has yet to introduce it, or if the picture shows names only.
+/// Leaves out the role or the term if a lesson has yet to introduce it.
 fn introduced(
     (role, term): (Option<String>, Option<String>),
     look: &NodeAppearance,
     named: &Named,
-    names_only: bool,
 ) -> (Option<String>, Option<String>) {
     let is_down = look.state.is_down();
     if named.hides_roles {
         (if is_down { role } else { None }, None)
-    } else if names_only {
-        let is_named = named.terms.contains(&look.term) && !is_down;
-        (None, if is_named { term } else { None })
     } else if named.hides_terms {
         (role, None)
     } else {

@@ -55,9 +55,6 @@ pub(in crate::ui::cluster::views) struct ClusterPictureProps {
     /// Whether the picture takes clicks, unlike a picture in a file.
     #[prop_or_default]
     pub(in crate::ui::cluster::views) is_usable: bool,
-    /// Whether nodes leave out their roles and terms.
-    #[prop_or_default]
-    pub(in crate::ui::cluster::views) names_only: bool,
     /// Whether messages are drawn that tell their receivers nothing new.
     pub(in crate::ui::cluster::views) shows_all: bool,
     /// Called with the log entry that the user clicks.
@@ -155,7 +152,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                 if has_roles { <Meters layout={Rc::clone(layout)} /> }
             }
             <g>{ each_node(&|node| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)} names_only={props.names_only}
+                <Node key={node.number()} {node} layout={Rc::clone(layout)}
                     catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
             <g>{ props.selected_node.and_then(|node| selection_frame(layout, node)) }</g>

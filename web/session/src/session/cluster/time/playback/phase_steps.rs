@@ -175,7 +175,12 @@ impl Playback {
             .filter(|latest| !is_count(&step, latest))
             .cloned();
         drop(stories);
-        self.told.phase = ToldPhase::new(run, Phase { events, ..step }).map(Rc::new);
+        self.tell_step(run, Phase { events, ..step });
+    }
+
+    /// Gives the shown moment the caption of the step that stops there.
+    pub(crate) fn tell_step(&mut self, run: &Run, step: Phase) {
+        self.told.phase = ToldPhase::new(run, step).map(Rc::new);
         self.told.moment = Some(self.shown());
     }
 }

@@ -336,6 +336,28 @@ fn going_back_passes_the_lecturers_own_action_and_the_outcome_before_it() {
 }
 
 #[test]
+fn copies_that_are_all_dropped_are_seen_to_be_sent_again() {
+    for system in SYSTEMS {
+        let store = Store::stepping_through(system, 3, 9);
+        store.press_still(true);
+        let flights = store.view().frame.in_flight.clone();
+        for copy in flights.iter().filter(|flight| flight.packet.entries > 0) {
+            type_line(&store, &format!("message {} drop", copy.sent.0));
+        }
+        let mut findings = Findings::default();
+        let case = format!("{system:?}");
+        let captions = press_to_outcome(&store, Scope::CaptionAndPicture, &case, &mut findings);
+        require(
+            &["dropped", "sends copies", "acknowledge", "commits"],
+            &captions,
+            &case,
+            &mut findings,
+        );
+        conclude("Dropped copies", findings);
+    }
+}
+
+#[test]
 fn steps_beyond_the_last_outcome_lead_back_the_same_way() {
     let store = at_rest(SystemKind::Etcd, 3, 8);
     type_line(&store, "kill followers");

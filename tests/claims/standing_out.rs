@@ -84,9 +84,9 @@ fn lacking_node(view: &View, said: &str, picture: ElementRef<'_>) -> Option<Stri
             .next()
             .unwrap_or_default();
     }
-    let said = &involved.join(". ");
+    let about_involved = involved.join(". ");
     let numbers = NAME
-        .captures_iter(said)
+        .captures_iter(&about_involved)
         .filter_map(|found| found[1].parse().ok());
     // A node that is about to be added has no card yet.
     let named =

@@ -93,6 +93,7 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
                     frame.nodes[node.node.index()].role() == Some(Role::Leader)
                 })
         }
+        ["not", "yet", "on", "disk"] => node.synced < node.last_index(),
         ["full", "disk"] => node.machine.disk_full,
         ["slow", "disk"] => node.machine.sync_latency.is_some(),
         ["fast", "clock"] => node.machine.clock_ppm > 0,

@@ -51,3 +51,6 @@ deleted = { $value } gelöscht
 
 # stepped-down = stepped down
 stepped-down = zurückgetreten
+
+# stores-entry = not yet on disk
+stores-entry = noch nicht gespeichert

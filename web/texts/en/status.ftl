@@ -18,3 +18,4 @@ clock = clock
 conflicts = term { $term }, not { $other }
 deleted = deleted { $value }
 stepped-down = stepped down
+stores-entry = not yet on disk

@@ -51,3 +51,6 @@ deleted = borró { $value }
 
 # stepped-down = stepped down
 stepped-down = dejó de ser líder
+
+# stores-entry = not yet on disk
+stores-entry = aún no en disco

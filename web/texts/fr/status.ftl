@@ -51,3 +51,6 @@ deleted = { $value } supprimé
 
 # stepped-down = stepped down
 stepped-down = a démissionné
+
+# stores-entry = not yet on disk
+stores-entry = pas encore sur disque

@@ -51,3 +51,6 @@ deleted = { $value }を削除
 
 # stepped-down = stepped down
 stepped-down = 退任
+
+# stores-entry = not yet on disk
+stores-entry = ディスク未保存

@@ -51,3 +51,6 @@ deleted = apagou { $value }
 
 # stepped-down = stepped down
 stepped-down = deixou a liderança
+
+# stores-entry = not yet on disk
+stores-entry = ainda não em disco

@@ -51,3 +51,6 @@ deleted = 已删除 { $value }
 
 # stepped-down = stepped down
 stepped-down = 已卸任
+
+# stores-entry = not yet on disk
+stores-entry = 尚未写入磁盘

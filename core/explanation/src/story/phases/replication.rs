@@ -38,6 +38,20 @@ impl Replication {
             }
     }
 
+    /// Whether no follower has the entry and no message carries it, so that the leader has to send it again.
+    pub(super) fn has_lost_all_copies(&self, frame: &Frame) -> bool {
+        let term = frame.nodes[self.leader.index()].term_at(self.index);
+        let holders = frame
+            .nodes
+            .iter()
+            .filter(|node| node.term_at(self.index) == term);
+        holders.count() == 1
+            && !frame
+                .in_flight
+                .iter()
+                .any(|flight| frame.carries(&flight.packet, self.index))
+    }
+
     /// The phase in which the entry travels to the followers; `None` once it has been told, and while no message carries the entry.
     pub(super) fn copies(&self, frame: &Frame) -> Option<Phase> {
         if self.has_told_copies {

@@ -191,7 +191,8 @@ impl Phases {
         }
         let mut offers = take(&mut self.offers);
         self.replication.take_if(|round| round.is_over(frame));
-        if let Some(round) = &self.replication {
+        if let Some(round) = &mut self.replication {
+            round.has_told_copies &= !round.has_lost_all_copies(frame);
             offers.extend(round.acknowledgements(frame));
         }
         if self.series.is_under_way() {

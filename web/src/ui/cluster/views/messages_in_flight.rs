@@ -130,7 +130,11 @@ pub(super) fn moving(
         let is_routine = loss.reason == LossReason::ReceiverDown && !loss.packet.kind.is_vote()
             || view.setup.system.is_heartbeat(&loss.packet)
             || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
-        (shows_all || !is_routine) && !is_obvious(loss)
+        // Beside the acknowledgement of a later copy, a lost one would seem to have arrived.
+        let is_made_good = loss.packet.entries > 0
+            && loss.at < clock.now
+            && clock.frame.news(&loss.packet) != Some(News::Entries);
+        (shows_all || !is_routine && !is_made_good) && !is_obvious(loss)
     });
     // One loss in each direction of a link says all there is to say.
     let mut ways = BTreeSet::new();

@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_explanation::story::{Course, Stage};
 use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{InFlightMessage, News};
-use glassraft_world::MessageKind;
+use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::{Clock, View};
 
@@ -12,6 +12,7 @@ use crate::session::{Clock, View};
 pub(super) struct Still {
     stage: Stage,
     named: Vec<NodeId>,
+    system: SystemKind,
 }
 
 impl Still {
@@ -29,16 +30,12 @@ impl Still {
         } else {
             // An action that the user has just taken has the caption of its stop.
             let course = view.throttled.insight.course_of_story();
-            (
-                view.stop()?.at,
-                course
-                    .and_then(Course::present)
-                    .filter(|stage| *stage == Stage::Request)?,
-            )
+            (view.stop()?.at, course.and_then(Course::present)?)
         };
         (at == clock.now).then(|| Self {
             stage,
             named: view.named_nodes(),
+            system: view.setup.system,
         })
     }
 
@@ -54,6 +51,7 @@ impl Still {
             Stage::Candidate => matches!(packet.kind, M::VoteRequest | M::PreVoteRequest),
             Stage::Votes => packet.kind.is_vote() && self.named.contains(&packet.to),
             Stage::Winner => false,
+            Stage::Incident if self.system.is_heartbeat(packet) => false,
             // A refusal from an earlier moment would seem to answer what has happened now.
             _ => !packet.reject || flight.sent_at == clock.now,
         }

@@ -32,7 +32,9 @@ pub(crate) fn of_run(run: &Run, shown: Position) -> Vec<Video> {
     stories.read(run, run.trace().len());
     let video = |subject, start: Position, steps: Vec<Shot>| {
         let mut shots = Vec::new();
-        if steps.first()?.moment.at > start.at {
+        // A write's first step is its request, but that of an election may follow further faults of the same instant.
+        let first = steps.first()?.moment;
+        if first.at > start.at || first != start && subject != VideoSubject::Write {
             shots.push(held(start, None));
         }
         for step in steps {

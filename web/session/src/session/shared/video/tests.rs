@@ -84,6 +84,7 @@ fn a_write_without_a_majority_ends_when_its_client_gives_up() {
         Stage::Majority,
         Stage::Majority,
         Stage::Answer,
+        Stage::Rest,
     ];
     assert_eq!(stages(&video), expected);
 }

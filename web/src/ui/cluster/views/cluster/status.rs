@@ -2,6 +2,7 @@
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_explanation::narration::Subject;
+use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::{Conflict, Content, Stage, StoryEvent};
 use glassraft_reasons::Question;
 use glassraft_run::{Frame, NodeFrame, NodeState};
@@ -40,6 +41,8 @@ pub(super) enum Status {
     Deleted(String),
     /// The node has given up its leadership in the step that the caption is about.
     SteppedDown,
+    /// The node has an entry that is not yet on its disk, while the caption counts disks.
+    StoresEntry,
     FullDisk,
     SlowDisk,
     FastClock,
@@ -60,6 +63,7 @@ impl Status {
             .then(|| Self::in_election(view, node))
             .flatten()
             .or_else(|| has_stepped_down(view, node).then_some(Self::SteppedDown))
+            .or_else(|| is_uncounted(view, node).then_some(Self::StoresEntry))
             .or_else(|| Self::of_machine(view, node))
     }
 
@@ -169,6 +173,10 @@ impl Status {
             ),
             Self::Deleted(ref value) => (status::deleted(value), format!("✕ {value}").into()),
             Self::SteppedDown => (status::stepped_down().into(), "↓".into()),
+            Self::StoresEntry => (
+                status::stores_entry().into(),
+                status::stores_vote_short().into(),
+            ),
             Self::FullDisk => (status::full_disk().into(), status::full().into()),
             Self::SlowDisk => (status::slow_disk().into(), status::slow().into()),
             Self::FastClock => (status::fast_clock().into(), status::clock().into()),
@@ -190,6 +198,7 @@ impl Status {
             }),
             Self::Deleted(_)
             | Self::SteppedDown
+            | Self::StoresEntry
             | Self::FullDisk
             | Self::SlowDisk
             | Self::FastClock
@@ -202,13 +211,26 @@ impl Status {
             Self::Waits { is_first: true, .. } => "time-left first",
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
-            Self::StoresVote(_) => "voted storing",
+            Self::StoresVote(_) | Self::StoresEntry => "voted storing",
             Self::Refused(_) | Self::Conflicts(_) | Self::Deleted(_) | Self::SteppedDown => {
                 "trouble refused"
             }
             Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }
     }
+}
+
+/// Whether the caption counts the disks that have an entry, and leaves out this node although its log has it.
+fn is_uncounted(view: &View, node: &NodeFrame) -> bool {
+    let mut highlights = view
+        .throttled
+        .insight
+        .subject
+        .iter()
+        .flat_map(|stop| &stop.highlights);
+    node.role().is_some()
+        && node.synced < node.last_index()
+        && highlights.any(|told| matches!(told, Highlight::Pending(..)))
 }
 
 fn has_stepped_down(view: &View, node: &NodeFrame) -> bool {

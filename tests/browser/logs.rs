@@ -65,3 +65,21 @@ fn the_logs_view_marks_what_the_selected_leader_believes() -> Result<()> {
         page.wait_until_crashed(2, false)
     })
 }
+
+#[test]
+fn a_write_travels_as_a_piece_of_log_and_the_variables_appear_on_request() -> Result<()> {
+    with_page("logs-piece", START, |page| {
+        page.leader_after(0)?;
+        wait_for_entry(page, 1, "no-op", "12345")?;
+        page.click("step-write")?;
+        page.click("step")?;
+        page.wait_for_text("piece", "after t1t1dune")?;
+        page.wait_for_text("check", "=")?;
+        let votes = rows_with("[data-field=\"votedFor\"]", "");
+        ensure!(page.session().eval(&votes)? == "" && page.count("message-card")? == 0);
+        page.click("variables")?;
+        page.wait_for("the votes", &format!("{votes} === '12345'"))?;
+        page.wait_for_text("message-card", "prevLogIndex")?;
+        page.check_accessibility()
+    })
+}

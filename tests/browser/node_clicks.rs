@@ -131,27 +131,8 @@ fn the_word_leader_crashes_the_leader_and_so_does_the_rest_of_its_head() -> Resu
 #[test]
 fn each_view_crashes_a_node_by_its_words_and_selects_it_by_its_dots_or_a_right_click() -> Result<()>
 {
-    for (picture, parts) in [
-        ("cluster", [".card-head .of-role", ".card-head .of-term"]),
-        (
-            "logs",
-            [
-                "[data-row='1'] [data-field=currentTerm]",
-                "[data-row='1'] .state",
-            ],
-        ),
-        (
-            "sequence",
-            [
-                "[data-testid=node-1] .role-name",
-                "[data-testid=node-1] .name",
-            ],
-        ),
-        (
-            "roles",
-            ["[data-testid=node-1] .remark", "[data-testid=node-1] .name"],
-        ),
-    ] {
+    let parts = ["[data-head='1'] .of-role", "[data-head='1'] .of-term"];
+    for picture in ["cluster", "logs", "sequence", "roles"] {
         let address = format!("{START}&view=present&picture={picture}");
         with_page("view-clicks", &address, |page| {
             page.wait_for_attribute("node-1", "data-role", "leader")?;

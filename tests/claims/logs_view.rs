@@ -18,17 +18,19 @@ use super::marks;
 const EVENTS: u64 = 4_000;
 
 /// What the pictures of the runs have to show at some moment, so that their checks are not idle.
-const MARKS: [&str; 13] = [
+const MARKS: [&str; 15] = [
     "class=\"struck\"",
     "class=\"unsynced\"",
     "class=\"compared\"",
     "class=\"snapshot\"",
     "class=\"selector\"",
     "chip fold",
-    "message-card refusal",
+    "check fails",
+    "check passes",
+    "chip carried",
+    "data-mark=\"matchIndex\"",
     "data-mark=\"nextIndex\"",
     "data-mark=\"lastApplied\"",
-    "data-field=\"votedFor\"",
     "data-field=\"catalog\"",
     "data-side",
     "data-testid=\"message-",
@@ -192,9 +194,11 @@ fn a_log_of_ten_thousand_entries_has_no_more_cells_than_a_short_one() {
         let store = Store::still(run);
         store.show_still(end);
         store.show_as(ViewKind::Logs);
-        checked(&store, SCREENS[0], "a long log")
-            .matches("class=\"chip")
-            .count()
+        let html = checked(&store, SCREENS[0], "a long log");
+        let cells = html.matches("class=\"chip cell").count();
+        // A fold lies between two cells, and a long log may have its nextIndex in the middle.
+        assert!(html.matches("class=\"chip fold").count() < cells);
+        cells
     };
     assert!(cells(10_000) <= cells(100));
 }

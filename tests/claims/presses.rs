@@ -45,13 +45,18 @@ fn listed(view: &View) -> Option<(Vec<Stage>, usize)> {
 }
 
 fn check_still(store: &Store, scope: Scope, case: &str, findings: &mut Findings) {
-    if scope == Scope::Caption {
-        return check_shown(store, &[], case, findings);
-    }
-    let view = store.view();
+    let voice = store.view().voice;
     let said = caption(store);
-    check_shown(store, &SCREENS[..1], case, findings);
-    store.show_in(view.voice);
+    let screens = if scope == Scope::Caption {
+        &[]
+    } else {
+        &SCREENS[..1]
+    };
+    check_shown(store, screens, case, findings);
+    store.show_in(voice);
+    if scope == Scope::Caption {
+        return;
+    }
     let html = Html::parse_fragment(&static_html::html(store, SCREENS[0]));
     if let Some((kind, what)) = lacking(store, html.root_element()) {
         findings.add(

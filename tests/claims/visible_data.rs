@@ -159,7 +159,7 @@ fn has_words(html: &Html, elements: &str, wanted: &str) -> bool {
 }
 
 fn shows(html: &Html, name: &Name) -> bool {
-    const TERMS: &str = ".term-chip text, .cell .number, [data-field=currentTerm]";
+    const TERMS: &str = ".term-chip text, .cell .number, .cell .term, [data-field=currentTerm]";
     match name {
         Name::Value(value) => {
             // A catalog can break a value into lines.
@@ -182,7 +182,7 @@ fn shows(html: &Html, name: &Name) -> bool {
         Name::Node(node) => has_words(html, "svg .name", node),
         Name::Term(term) => {
             has_words(html, TERMS, &term.to_string())
-                || has_words(html, ".chip .term", &format!("t{term}"))
+                || has_words(html, ".chip .term, .of-term", &format!("t{term}"))
                 || has_words(html, "svg text", &format!("term {term}"))
         }
         Name::Index(index) => has_words(html, ".index text", &index.to_string()),

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
-use glassraft_world::PeerProgress;
 use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{PeerProgress, SystemKind};
 use regex::Regex;
 use scraper::ElementRef;
 
@@ -38,7 +38,7 @@ fn newest_leader(frame: &Frame) -> Option<&NodeFrame> {
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     let frame = rendered.frame;
-    rendered.read(".header, .legend, .selector, .modified");
+    rendered.read(".header, .legend, .selector, .modified, .variables-button");
     let columns = columns(rendered)?;
     let rows = rendered.read(".row");
     ensure(rows.len() == frame.nodes.len(), || {
@@ -58,7 +58,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         let result: Result<(), String> = results.into_iter().collect();
         result.map_err(|error| format!("the row of {}: {error}", node.node))?;
     }
-    check_badges(rendered)?;
+    check_heads(rendered)?;
     check_majorities(rendered)?;
     check_network(rendered)
 }
@@ -123,9 +123,15 @@ fn check_fields(
     node: &NodeFrame,
 ) -> Result<(), String> {
     let mut keys = rendered.peek(".header .key title").into_iter().map(text);
-    ensure(has(row, "[data-field='currentTerm']"), || {
-        "it has no term".to_owned()
-    })?;
+    let in_head = rendered.peek(&format!("[data-head='{}'] .of-term", node.node.number()));
+    let has_no_terms = matches!(
+        rendered.view.setup.system,
+        SystemKind::Redis | SystemKind::Maelstrom
+    );
+    ensure(
+        has(row, "[data-field='currentTerm']") || !in_head.is_empty() || has_no_terms,
+        || "it has no term".to_owned(),
+    )?;
     let leader = newest_leader(rendered.frame).filter(|leader| leader.node != node.node);
     let progress = leader.and_then(|leader| rendered.frame.progress(leader.node, node.node));
     let believed = |index: fn(&PeerProgress) -> u64| {
@@ -133,7 +139,11 @@ fn check_fields(
     };
     for field in inside(row, "[data-field]") {
         let name = attribute(field, "data-field");
-        let shown = text(field);
+        let shown = if name == "catalog" {
+            texts(field, ".turns").concat()
+        } else {
+            text(field)
+        };
         let is_so = match name {
             "currentTerm" => shown == node.term.to_string(),
             "votedFor" => shown == node.vote.map_or("–".to_owned(), |vote| vote.to_string()),
@@ -167,23 +177,31 @@ fn check_fields(
         ensure(is_so, || format!("its {name} is not “{shown}”"))?;
     }
     for word in texts(row, ".state") {
-        let is_so = match word.as_str() {
-            "crashed" => node.state == NodeState::Down,
-            "learner" => node.configuration.learners.contains(&node.node),
-            "non-member" => {
-                let is_left_out = |by: &NodeFrame| !by.configuration.is_voter(node.node);
-                is_left_out(node) || newest_leader(rendered.frame).is_some_and(is_left_out)
-            }
-            "joining" => node.configuration.voters.is_empty(),
-            "old leader" => {
-                node.role() == Some(Role::Leader)
-                    && newest_leader(rendered.frame).is_some_and(|new| new.term > node.term)
-            }
-            other => other == node.state.name(),
-        };
-        ensure(is_so, || format!("it is not “{word}”"))?;
+        ensure(is_state(&word, rendered, node), || {
+            format!("it is not “{word}”")
+        })?;
     }
     Ok(())
+}
+
+/// Whether a word for a role or a state is true of a node.
+pub(super) fn is_state(word: &str, rendered: &Rendered<'_>, node: &NodeFrame) -> bool {
+    match word {
+        "crashed" => node.state == NodeState::Down,
+        "learner" => node.configuration.learners.contains(&node.node),
+        "non-member" => {
+            let is_left_out = |by: &NodeFrame| !by.configuration.is_voter(node.node);
+            is_left_out(node) || newest_leader(rendered.frame).is_some_and(is_left_out)
+        }
+        "joining" => node.configuration.voters.is_empty(),
+        "old leader" => {
+            node.role() == Some(Role::Leader)
+                && newest_leader(rendered.frame).is_some_and(|new| new.term > node.term)
+        }
+        "primary" => node.role() == Some(Role::Leader),
+        "replica" => node.role() == Some(Role::Follower),
+        other => other == node.state.name(),
+    }
 }
 
 /// The first entry that the newest leader contradicts: it has another term there, and is not older than the entry.
@@ -251,7 +269,7 @@ fn check_log(
             ("on disk", !has(chip, ".unsynced"), index <= node.synced),
             (
                 "contradicted",
-                has(chip, ".struck"),
+                has(chip, ".struck") || has_class(chip, "doomed"),
                 !is_asking && is_contradicted(rendered.frame, node, index),
             ),
         ];
@@ -265,12 +283,14 @@ fn check_log(
             title == format!("Entries {} to {index}", oldest.index())
         } else {
             title.starts_with(&format!("Entry {index} of term {term}:"))
-                && texts(chip, ".number") == [term.to_string()]
+                && texts(chip, ".number, .term")
+                    .iter()
+                    .all(|mark| mark.trim_start_matches(['t', 'e']) == term.to_string())
         };
         ensure(is_so, || {
             format!("“{}” is not entry {index} of term {term}", text(chip))
         })?;
-        for value in texts(chip, ".written") {
+        for value in texts(chip, "text:not(.number, .term)") {
             ensure(names(&value, entry), || {
                 format!("entry {index} does not write “{value}”")
             })?;
@@ -336,8 +356,10 @@ fn check_marks(
         let is_folded =
             index > 0 && column.indexes.start() < column.indexes.end() && name != "lastApplied";
         let says = Vec::from_iter(is_folded.then(|| index.to_string()));
+        let said = texts(mark, "text");
         ensure(
-            (x - place).abs() < 0.3 && texts(mark, "text") == says,
+            (x - place).abs() < 0.3
+                && (said == says || name == "nextIndex" && said == [format!("next {index}")]),
             || format!("its {name} does not point at {index}"),
         )?;
     }
@@ -491,12 +513,12 @@ fn check_majorities(rendered: &Rendered<'_>) -> Result<(), String> {
     ensure(is_so, || format!("“{}” is miscounted", text(line)))
 }
 
-fn check_badges(rendered: &Rendered<'_>) -> Result<(), String> {
-    let badges = rendered.read(".node");
-    ensure(badges.len() == rendered.frame.nodes.len(), || {
-        "a node has no badge".to_owned()
+fn check_heads(rendered: &Rendered<'_>) -> Result<(), String> {
+    let heads = rendered.read(".card-head");
+    ensure(heads.len() == rendered.frame.nodes.len(), || {
+        "a node has no head".to_owned()
     })?;
-    for (badge, node) in badges.into_iter().zip(&rendered.frame.nodes) {
+    for (head, node) in heads.into_iter().zip(&rendered.frame.nodes) {
         let shapes = [
             (".body.leader", node.role() == Some(Role::Leader)),
             (".body.candidate", node.role() == Some(Role::Candidate)),
@@ -505,10 +527,17 @@ fn check_badges(rendered: &Rendered<'_>) -> Result<(), String> {
         ];
         let is_so = shapes
             .iter()
-            .all(|(shape, is_so)| has(badge, shape) == *is_so);
-        ensure(is_so && text(badge) == node.node.to_string(), || {
-            format!("the badge of {} is wrong", node.node)
-        })?;
+            .all(|(shape, is_so)| has(head, shape) == *is_so);
+        let has_role = texts(head, ".of-role")
+            .iter()
+            .all(|word| is_state(word, rendered, node));
+        let has_term = texts(head, ".of-term")
+            .iter()
+            .all(|term| term.ends_with(&format!(" {}", node.term)));
+        ensure(
+            is_so && has_role && has_term && texts(head, ".name") == [node.node.to_string()],
+            || format!("the head of {} is wrong", node.node),
+        )?;
     }
     let leaders = rendered
         .frame

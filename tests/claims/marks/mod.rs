@@ -15,6 +15,7 @@ mod messages;
 mod nodes;
 mod notes;
 mod partition;
+mod pieces;
 mod rendered;
 pub(super) mod rows;
 mod status;
@@ -49,6 +50,7 @@ const OF_LOGS_VIEW: &[Check] = &[
     logs_view::check,
     notes::check_hidden_keys,
     cards::check,
+    pieces::check,
     messages::check,
     clients::check,
 ];

@@ -3,13 +3,15 @@
 use glassraft_base::Role;
 
 use super::element::{attribute, ensure, inside, node_in, text, texts};
+use super::logs_view::is_state;
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     // The arrows have a test of their own.
     rendered.read(".transition");
+    rendered.read(".cut-off");
     let boxes = rendered.read(".station");
-    let tokens = rendered.read(".node");
+    let tokens = rendered.read(".card-head");
     ensure(tokens.len() == rendered.frame.nodes.len(), || {
         "a node has no token".to_owned()
     })?;
@@ -42,7 +44,12 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         ensure(title == role, || {
             format!("the {role} {} stands in “{title}”", own.node)
         })?;
-        for term in texts(token, ".remark") {
+        for word in texts(token, ".of-role") {
+            ensure(is_state(&word, rendered, own), || {
+                format!("{} is not “{word}”", own.node)
+            })?;
+        }
+        for term in texts(token, ".of-term") {
             ensure(
                 [format!("term {}", own.term), format!("t{}", own.term)].contains(&term),
                 || format!("{} is not in {term}", own.node),

@@ -40,8 +40,8 @@ impl<'a> Diagram<'a> {
     pub(super) fn read(html: &'a Html, view: &'a View, run: &'a Run) -> Self {
         let root = inside(html.root_element(), "svg.sequence")[0];
         let left = -numbers(inside(root, ".flow > g")[0], "transform")[0];
-        let width = numbers(inside(root, "svg")[0], "width")[0];
-        let badges = inside(root, ".node").into_iter();
+        let width = numbers(inside(root, ".sequence > svg")[0], "width")[0];
+        let badges = inside(root, ".card-head").into_iter();
         let height = |badge| {
             Some((
                 node_in(badge, "data-testid")?,

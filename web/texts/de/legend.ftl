@@ -403,7 +403,7 @@ snapshot-forms = Snapshot, Snapshots
 # subject = Highlighted entry or node
 subject = Hervorgehobener Eintrag oder Knoten
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = Der Eintrag, von dem der Text handelt, hat einen fetten Index und eine kräftige Farbe, sofern er nicht gestrichelt ist. Ein Rahmen markiert die Einträge, die ein Knoten vergleicht. Während der Lauf angehalten ist, hat jeder Knoten, den der Text nennt, einen dicken Rand.
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = Das Dreieck markiert nextIndex, den Index des nächsten Eintr
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = Der Punkt markiert matchIndex, den höchsten Index, bis zu dem das Log eines Followers nach Kenntnis des Leaders mit dessen Log übereinstimmt.
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = Der Balken endet bei matchIndex, den höchsten Index, bis zu dem das Log eines Followers nach Kenntnis des Leaders mit dessen Log übereinstimmt.
 
 # variables = A node's variables
 variables = Variablen eines Knotens
@@ -645,3 +645,9 @@ program-end = Ein beendetes Programm
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = Diese Zeilen sagen, wie dein Programm auf diesem Knoten geendet hat.
+
+# piece = A message as a piece of log
+piece = Eine Nachricht als Stück eines Logs
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = Die Nachricht wartet über ihrem Empfänger und beginnt mit dem Term des Eintrags, den der Empfänger mit seinem eigenen vergleichen muss. Ein grünes Zeichen heißt, dass die Prüfung gelingt, ein rotes, dass sie scheitert.

@@ -114,3 +114,15 @@ member-of = Sein Teil der Joint-Konfiguration: { $part }.
 
 # holds = Its catalog has { $value }.
 holds = Sein Katalog: { $value }.
+
+# variables = Variables
+variables = Variablen
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = nach { $term }
+
+# last-entry = last: { $term }
+last-entry = zuletzt { $term }

@@ -55,3 +55,11 @@ alone = It is cut off from all other nodes.
 same-side = It is on one side of the partition with { $nodes }.
 member-of = Its part of the joint configuration: { $part }.
 holds = Its catalog has { $value }.
+
+# The button that shows the variables and a message's fields, and the marker of a nextIndex.
+variables =  Variables
+next = next { $index }
+
+# In a message: the term, such as “t3”, of the entry before the new ones, and that of a candidate's last entry.
+after-entry =  after { $term }
+last-entry = last: { $term }

@@ -403,7 +403,7 @@ snapshot-forms = snapshot, snapshots
 # subject = Highlighted entry or node
 subject = Entrada o nodo destacado
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = La entrada de la que habla el texto tiene el índice en negrita y un color intenso, salvo que su borde sea discontinuo. Un marco señala las entradas que un nodo está comparando. Mientras la ejecución está en pausa, cada nodo que nombra el texto tiene un borde grueso.
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = El triángulo marca nextIndex, el índice de la próxima entr
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = El punto marca matchIndex, el mayor índice hasta el que el líder sabe que el log de un seguidor coincide con el suyo.
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = La barra termina en matchIndex, el mayor índice hasta el que el líder sabe que el log de un seguidor coincide con el suyo.
 
 # variables = A node's variables
 variables = Variables de un nodo
@@ -645,3 +645,9 @@ program-end = Un programa que ha terminado
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = Estas líneas dicen cómo ha terminado tu programa en este nodo.
+
+# piece = A message as a piece of log
+piece = Un mensaje como trozo de log
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = El mensaje espera sobre su receptor y empieza con el mandato de la entrada que el receptor debe comparar con la suya. Un signo verde indica que la comprobación tiene éxito, y uno rojo, que falla.

@@ -114,3 +114,15 @@ member-of = Su parte de la configuración conjunta: { $part }.
 
 # holds = Its catalog has { $value }.
 holds = Su catálogo tiene { $value }.
+
+# variables = Variables
+variables = Variables
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = tras { $term }
+
+# last-entry = last: { $term }
+last-entry = última: { $term }

@@ -403,7 +403,7 @@ snapshot-forms = snapshot, snapshots
 # subject = Highlighted entry or node
 subject = Entrée ou nœud en évidence
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = L’entrée dont parle le texte a un index en gras et une couleur vive, sauf si elle est en pointillés. Un cadre signale les entrées qu’un nœud compare. Pendant une pause, chaque nœud que le texte nomme a un contour épais.
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = Le triangle marque nextIndex, l’index de la prochaine entr�
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = Le point marque matchIndex, le plus grand index jusqu’auquel le leader sait que le journal d’un suiveur concorde avec le sien.
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = La barre se termine à matchIndex, le plus grand index jusqu’auquel le leader sait que le journal d’un suiveur concorde avec le sien.
 
 # variables = A node's variables
 variables = Variables d’un nœud
@@ -645,3 +645,9 @@ program-end = Un programme terminé
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = Ces lignes disent comment votre programme s’est terminé sur ce nœud.
+
+# piece = A message as a piece of log
+piece = Un message comme morceau de journal
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = Le message attend au-dessus de son destinataire et commence par le mandat de l’entrée que celui-ci doit comparer à la sienne. Un signe vert indique que la vérification réussit, un signe rouge qu’elle échoue.

@@ -114,3 +114,15 @@ member-of = Sa part de la configuration conjointe : { $part }.
 
 # holds = Its catalog has { $value }.
 holds = Son catalogue : { $value }.
+
+# variables = Variables
+variables = Variables
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = après { $term }
+
+# last-entry = last: { $term }
+last-entry = dernière : { $term }

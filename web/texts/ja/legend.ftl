@@ -403,7 +403,7 @@ snapshot-forms = スナップショット
 # subject = Highlighted entry or node
 subject = 強調されたエントリやノード
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = 説明の対象のエントリはインデックスが太字になり、破線でなければ濃い色になります。枠は、ノードが比較中のエントリを示します。一時停止中は、説明に出てくるノードの輪郭が太くなります。
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = 三角はnextIndexで、リーダーがこのフォロワー�
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = 点はmatchIndexで、フォロワーのログが自分と一致するとリーダーが知っている最大のインデックスです。
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = バーの終わりはmatchIndexで、フォロワーのログが自分と一致するとリーダーが知っている最大のインデックスです。
 
 # variables = A node's variables
 variables = ノードの変数
@@ -645,3 +645,9 @@ program-end = 終了したプログラム
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = このノードでプログラムがどのように終了したかを示します。
+
+# piece = A message as a piece of log
+piece = ログの一部としてのメッセージ
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = メッセージは受信ノードの上に置かれ、受信ノードが自分のものと比べるエントリの任期で始まります。緑の記号はこの検査の成功を、赤の記号は失敗を表します。

@@ -114,3 +114,15 @@ member-of = ジョイント構成での所属：{ $part }。
 
 # holds = Its catalog has { $value }.
 holds = カタログの内容は{ $value }です。
+
+# variables = Variables
+variables = 変数
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = { $term }の後
+
+# last-entry = last: { $term }
+last-entry = 末尾{ $term }

@@ -403,7 +403,7 @@ snapshot-forms = snapshot, snapshots
 # subject = Highlighted entry or node
 subject = Entrada ou nó em destaque
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = A entrada de que o texto fala tem o índice em negrito e uma cor forte, a menos que esteja tracejada. Uma moldura marca as entradas que um nó está comparando. Enquanto a execução está pausada, cada nó que o texto cita tem um contorno grosso.
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = O triângulo marca o nextIndex, o índice da próxima entrada
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = O ponto marca o matchIndex, o maior índice até o qual o líder sabe que o log de um seguidor coincide com o seu.
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = A barra termina no matchIndex, o maior índice até o qual o líder sabe que o log de um seguidor coincide com o seu.
 
 # variables = A node's variables
 variables = Variáveis de um nó
@@ -645,3 +645,9 @@ program-end = Um programa que terminou
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = Estas linhas dizem como o seu programa terminou neste nó.
+
+# piece = A message as a piece of log
+piece = Uma mensagem como trecho de log
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = A mensagem espera acima do destinatário e começa com o mandato da entrada que ele deve comparar com a sua. Um sinal verde indica que a verificação passa, e um vermelho, que falha.

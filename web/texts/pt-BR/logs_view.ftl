@@ -114,3 +114,15 @@ member-of = Sua parte na configuração conjunta: { $part }.
 
 # holds = Its catalog has { $value }.
 holds = Seu catálogo tem { $value }.
+
+# variables = Variables
+variables = Variáveis
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = após { $term }
+
+# last-entry = last: { $term }
+last-entry = última: { $term }

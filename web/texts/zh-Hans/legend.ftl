@@ -403,7 +403,7 @@ snapshot-forms = 快照
 # subject = Highlighted entry or node
 subject = 突出显示的条目或节点
 
-# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing. While the run is paused, each node that the caption names has a thick outline.
+# subject-about = The entry that the text is about has a bold index, and a strong colour unless it is dashed. A frame marks the entries that a node is comparing, and a thick outline the nodes that the caption of a paused run names.
 subject-about = 文字所讲的条目，其索引为粗体；只要不是虚线框，它还会显示为深色。外框标出节点正在比较的条目。暂停时，文字提到的节点带有粗边框。
 
 # applied = Last applied entry
@@ -499,8 +499,8 @@ next-index-about = 三角形表示 nextIndex，即领导者要发给这个跟随
 # match-index = matchIndex
 match-index = matchIndex
 
-# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = 圆点表示 matchIndex，即领导者已知跟随者日志与自己一致的最高索引。
+# match-index-about = The bar ends at matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = 横条的末端是 matchIndex，即领导者已知跟随者日志与自己一致的最高索引。
 
 # variables = A node's variables
 variables = 节点的变量
@@ -645,3 +645,9 @@ program-end = 已结束的程序
 
 # program-end-about = These lines say how your program has ended on this node.
 program-end-about = 这几行说明你的程序在此节点上是如何结束的。
+
+# piece = A message as a piece of log
+piece = 作为日志片段的消息
+
+# piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+piece-about = 消息停在接收者上方，开头是接收者须与自己的条目比较的那个条目的任期。绿色符号表示检查通过，红色表示失败。

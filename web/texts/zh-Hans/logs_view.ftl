@@ -114,3 +114,15 @@ member-of = 它在联合配置中所属的部分：{ $part }。
 
 # holds = Its catalog has { $value }.
 holds = 它的目录中有 { $value }。
+
+# variables = Variables
+variables = 变量
+
+# next = next { $index }
+next = next { $index }
+
+# after-entry = after { $term }
+after-entry = { $term } 之后
+
+# last-entry = last: { $term }
+last-entry = 末尾 { $term }

@@ -43,7 +43,10 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &["systems/client-cannot-tell(node)"],
-        holds: |moment, args| matches!(program_event(moment, args), Some(ProgramEvent::Printed(output)) if output.outcome == Some(Outcome::Unknown)),
+        holds: |moment, args| match program_event(moment, args) {
+            Some(ProgramEvent::Printed(output)) => output.outcome == Some(Outcome::Unknown),
+            _ => false,
+        },
     },
     Claim {
         says: &["systems/logged(node, line)"],

@@ -120,7 +120,12 @@ pub(super) fn lead_in(
 ) -> Option<Phase> {
     let flight = Flight::ending_with(trace, trace.trigger(next.event?))?;
     let step = |stage, content, percent, event| {
-        let at = flight.at(percent).max(last.at + 1);
+        // A message may have left before the last phase began, as it does for a node that has just restarted.
+        let rest = Flight {
+            sent_at: flight.sent_at.max(last.at).min(flight.arrives_at),
+            ..flight
+        };
+        let at = rest.at(percent).max(last.at + 1);
         (at < next.at).then(|| Phase {
             stage,
             content,

@@ -5,7 +5,7 @@
 
 use glassraft_base::Micros;
 use glassraft_run::Trace;
-use glassraft_world::{EventId, MessageKind};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 
 use super::details::{Flight, MIDWAY_PERCENT, NEARLY_PERCENT};
 use super::phase::{Content, Phase, Rank};
@@ -129,9 +129,26 @@ impl PlannedStep<'_> {
             Content::Votes { candidate, .. } => flights
                 .find(|it| it.kind == M::VoteResponse && it.to == *candidate)?
                 .at(NEARLY_PERCENT),
-            Content::Split(_) => {
+            Content::Split(ballots) => {
+                // The raft crate's candidate gives up once too many voters have refused it.
+                let gives_up = |event: &&Event| {
+                    ballots.granted.contains_key(&event.node())
+                        && matches!(
+                            event.kind,
+                            EventKind::Node {
+                                event: NodeEvent::Became { .. },
+                                ..
+                            }
+                        )
+                };
+                let mut later = self
+                    .trace
+                    .since(EventId(self.phase.events))
+                    .take(MAX_SEARCHED)
+                    .map(|(_, event)| event);
+                let over = later.find(gives_up).map_or(end, |event| event.at.min(end));
                 flights
-                    .take_while(|it| it.arrives_at < end)
+                    .take_while(|it| it.arrives_at < over)
                     .filter(|it| it.kind == M::VoteResponse)
                     .last()?
                     .arrives_at

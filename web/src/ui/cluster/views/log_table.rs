@@ -9,8 +9,8 @@ use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring, members_l
 use crate::texts;
 use crate::ui::shared::widgets::px;
 
+use super::entry;
 use super::geometry::{Area, Point};
-use super::logs::{cell_body, cell_rect};
 use super::node_and_message_shapes::node_shape;
 use super::text_width::text_em;
 
@@ -177,13 +177,13 @@ if pair[1].is_some() { return None; }
             .flatten()
             .any(|entry| entry.index <= index)
         {
-            return Some(cell_rect("block", inset(whole, 0.5)));
+            return Some(entry::rect("block", inset(whole, 0.5)));
         }
         let mut words = [texts::logs_view::snapshot(), "S"].into_iter();
         let word = words.find(|word| text_em(word) * LABEL_FONT < last.x - LEFT);
         Some(html! {
             <g class="snapshot">
-                { cell_rect("block", inset(whole, 4.0)) }
+                { entry::rect("block", inset(whole, 4.0)) }
                 <text x={px(f64::midpoint(LEFT + 8.0, last.x))} dy="0.36em" font-size={px(LABEL_FONT)}>{ word }</text>
                 { draw_term(last, &format!("{}{term}", if word.is_none() { "S" } else { "" }),
                     row.configuration_at(index).map(members_label)) }
@@ -220,8 +220,8 @@ fn draw_cell(place: Area, entry: &FigureEntry, members: Option<String>) -> Html 
             if entry.fate == Some(Fate::Certain) {
                 <rect class="safe" x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(PITCH)} />
             }
-            { cell_body(inset(place, 4.0), true, entry.fate == Some(Fate::Doomed)) }
-            if entry.ring.is_some() { { cell_rect("outline", inset(place, 3.0)) } }
+            { entry::body(inset(place, 4.0), true, entry.fate == Some(Fate::Doomed)) }
+            if entry.ring.is_some() { { entry::rect("outline", inset(place, 3.0)) } }
             { draw_term(place, &entry.term.to_string(), members) }
         </g>
     }

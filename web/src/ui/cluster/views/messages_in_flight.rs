@@ -264,7 +264,7 @@ fn is_late_acknowledgement(view: &View, clock: &Clock, packet: &Packet) -> bool 
 }
 
 /// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.
-fn will_be_rejected(frame: &Frame, flight: &InFlightMessage) -> bool {
+pub(super) fn will_be_rejected(frame: &Frame, flight: &InFlightMessage) -> bool {
     let packet = &flight.packet;
     let brings_it = |other: &InFlightMessage| {
         let is_earlier = other.arrives_at.is_some() && other.arrives_at <= flight.arrives_at;

@@ -10,7 +10,9 @@ mod client;
 mod cluster;
 mod data;
 mod display;
+mod entry;
 mod geometry;
+mod head;
 mod lab_trace;
 mod layer;
 mod legend_samples;
@@ -33,6 +35,7 @@ mod switch;
 mod text_width;
 mod timer_arc;
 mod undelivered;
+mod value;
 mod wrapped_text;
 
 pub(crate) use bare_picture::picture_or_chart;
@@ -78,7 +81,7 @@ use sequence::SequencePicture;
 use switch::ViewSwitch;
 
 /// The buttons, the hints and what else only takes clicks, as a CSS selector. They are no part of an exported picture.
-pub(crate) const CONTROLS: &str = ".dots, .head-dots, .node-hint, .first-click, .click-cue, .invitation, .selector, .way-back, .plot, .arrow-reach, .told-event";
+pub(crate) const CONTROLS: &str = ".head-dots, .node-hint, .first-click, .click-cue, .invitation, .selector, .variables-button, .way-back, .plot, .arrow-reach, .told-event";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ViewsProps {
@@ -182,7 +185,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && shown == ViewKind::Roles {
                     <RolesPicture {size} {kind} {open_menu} />
                 } else if is_drawn && shown == ViewKind::Logs {
-                    <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                    <LogsPicture {size} {kind} is_usable=true shows_all={props.shows_all} on_point={on_point.clone()}
+                        {on_entry} {asking} {open_menu} />
                 } else if is_drawn && shown == ViewKind::Sequence {
                     <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true {open_menu} />
                 } else if is_drawn && is_network {

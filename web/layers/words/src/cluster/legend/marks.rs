@@ -170,6 +170,7 @@ marks! {
     Snapshot: "snapshot", snapshot, snapshot_about, Logs, Raft, lesson("a-slow-follower");
     Subject: "subject", subject, subject_about, Logs, Any, Reading::Manual(ManualPage::Stepping);
     Applied: "applied", applied, applied_about, Logs, Quorum, lesson("parts-of-a-cluster");
+    Piece: "piece", piece, piece_about, Logs, Raft, lesson("a-log-is-repaired");
     NextIndex: "next-index", next_index, next_index_about, Logs, Raft, lesson("a-log-is-repaired");
     MatchIndex: "match-index", match_index, match_index_about, Logs, Raft, lesson("a-log-is-repaired");
     Variables: "variables", variables, variables_about, Logs, Raft, lesson("figure-6");

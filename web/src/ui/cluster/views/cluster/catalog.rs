@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Source;
+use crate::ui::cluster::views::value::Value;
 use crate::ui::shared::widgets::px;
 
-use super::catalog_value::Value;
 use super::content::{Content, NodeContent};
 use super::measures::inset;
 

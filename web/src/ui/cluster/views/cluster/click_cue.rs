@@ -12,9 +12,9 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::ui::cluster::views::appearance::display_state;
+use crate::ui::cluster::views::head::node_of_head;
 use crate::{browser, words};
 
-use super::card_head::node_of_head;
 use super::first_click::use_hinted_leader;
 use super::layout::Layout;
 use super::node_hint::cue;

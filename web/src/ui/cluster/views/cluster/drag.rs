@@ -18,9 +18,9 @@ use crate::texts::{self, Phrase, list, phrase};
 use crate::ui::cluster::menu::{companions, is_allowed};
 use crate::ui::cluster::views::display::drawn_size;
 use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::head::node_of_head;
 use crate::ui::shared::widgets::px;
 
-use super::card_head::node_of_head;
 use super::layout::Layout;
 
 /// A pointer that moves less than this has clicked.

@@ -6,10 +6,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::use_store;
-use crate::ui::cluster::entry_texts::{EntryId, EntryLabel};
+use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::term_class;
+use crate::ui::cluster::views::entry::{EntryText, pushed_out, rect, sliding_copy};
 use crate::ui::cluster::views::geometry::Area;
-use crate::ui::cluster::views::text_width::{bold_em, text_em};
+use crate::ui::cluster::views::text_width::text_em;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
@@ -17,18 +18,6 @@ use super::content::{Cell, LogRow};
 
 /// The least width at which an entry shows its term as text. In a narrower one, only the colour tells the term.
 const WIDTH_FOR_TERM_EM: f64 = 6.0;
-
-/// The space before and after the term.
-const INDENT_EM: f64 = 0.42;
-
-/// The font size of the term, as a part of that of its entry.
-const TERM_SHARE: f64 = 0.86;
-
-/// How much the estimated width of a bold text may exceed its room. A key is never bold, so the real text is narrower.
-const BOLD_OVERHANG_EM: f64 = 0.3;
-
-/// The space on each side of the arrow in `x←1`.
-const ARROW_GAP: &str = "0.2em";
 
 /// How far a frame stands outside its entry, where it leaves the entry's dashes in sight.
 const FRAME_GAP_PX: f64 = 2.5;
@@ -92,8 +81,21 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
 
     let (y, height) = row.boxes();
     let radius = height.min(30.0) / 5.0;
+    let area = Area {
+        x: 0.0,
+        y,
+        width,
+        height,
+    };
     let part = |class: &'static str, x: f64| {
-        html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(radius)} /> }
+        rect(
+            class,
+            Area {
+                x,
+                width: width - x,
+                ..area
+            },
+        )
     };
     let frame = |class: &'static str| {
         html! {
@@ -101,11 +103,11 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
                 height={px(height + 2.0 * FRAME_GAP_PX)} rx={px(radius + FRAME_GAP_PX)} />
         }
     };
-    let pushed_out = props.pushed_out.map(|(term, event)| {
-        html! { <g class={classes!("pushed-out", term_class(term))} data-movement={event.0.to_string()}>{ part("deleted", 0.0) }</g> }
-    });
+    let leaving = props
+        .pushed_out
+        .map(|(term, event)| pushed_out(area, term, event));
     let Some(cell) = &props.cell else {
-        return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }{ pushed_out }</g> };
+        return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }{ leaving }</g> };
     };
     let colour = |of: Option<u64>| of.map(term_class);
     let is_striped = cell.terms.len() > 1;
@@ -132,7 +134,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     } else {
         None
     };
-    let middle = y + height / 2.0;
+
     html! {
         <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}
             data-value={cell.label.as_ref().filter(|_| cell.is_command).map(|(text, _)| text.to_string())}
@@ -141,25 +143,13 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
             if !cell.synced { { part("unsynced", 0.0) } }
             if let Some(font) = row.font {
-                { texts(props, cell, mark, middle, font) }
+                { text(props, cell, mark, font).draw(area) }
             }
             if props.is_pointed { { frame("pointed-at") } }
             if props.is_compared { { frame("compared") } }
             if props.is_asked_about { { frame("asked-about") } }
-            { pushed_out }
-            if has_arrived { { sliding_copy(Area { x: 0.0, y, width, height }, props.below_wires + y) } }
-        </g>
-    }
-}
-
-/// A copy of an entry, which slides into an area from this far above it. The style sheet moves it by one unit, which is scaled to that
-/// distance.
-pub(super) fn sliding_copy(area: Area, distance: f64) -> Html {
-    let radius = area.height / 5.0;
-    html! {
-        <g transform={format!("translate({:.1} {:.1}) scale(1 {distance:.1})", area.x, area.y)}>
-            <rect class="arriving" width={px(area.width)} height={format!("{:.3}", area.height / distance)} rx={px(radius)}
-                ry={format!("{:.3}", radius / distance)} />
+            { leaving }
+            if has_arrived { { sliding_copy(area, props.below_wires + y) } }
         </g>
     }
 }
@@ -171,50 +161,28 @@ pub(super) fn text_length(cell: &Cell) -> f64 {
         .map_or(0.0, |(text, size)| size * text_em(&text.to_string()))
 }
 
-/// The text of a cell follows its term. Where the terms have no room, it stands in the middle.
-fn texts(props: &LogCellProps, cell: &Cell, mark: Option<String>, y: f64, usual: f64) -> Html {
+/// What a cell says. It leaves out its term unless all cells have room for theirs.
+fn text<'a>(
+    props: &LogCellProps,
+    cell: &'a Cell,
+    term: Option<String>,
+    usual: f64,
+) -> EntryText<'a> {
     let font = cell.label.as_ref().map_or(usual, |(_, size)| *size);
-    let term_font = (TERM_SHARE * font).max(props.least);
-    let end_of = |name: &String| 2.0 * INDENT_EM * font + text_em(name) * term_font;
-    let name = mark.filter(|name| {
-        props.width >= WIDTH_FOR_TERM_EM * font
-            && end_of(name) + props.longest.max(text_length(cell)) <= props.width
-    });
-    let x = name.as_ref().map_or(props.width / 2.0, end_of);
-    let bold = cell
-        .label
-        .as_ref()
-        .map_or(0.0, |(text, size)| size * bold_em(&text.to_string()));
-    let has_room =
-        name.as_ref().map_or(0.0, end_of) + bold <= props.width + BOLD_OVERHANG_EM * font;
-    let class = classes!(
-        (props.is_subject && has_room).then_some("stressed"),
-        (!cell.is_command).then_some("described"),
-        name.is_some().then_some("after-term")
-    );
-    html! {
-        <>
-            if let Some(name) = name {
-                <text class="term" x={px(INDENT_EM * font)} y={px(y)} dy="0.36em" font-size={px(term_font)}>{ name }</text>
-            }
-            if let Some((text, size)) = &cell.label {
-                <text {class} x={px(x)} y={px(y)} dy="0.34em" font-size={px(*size)}>{ command(text) }</text>
-            }
-        </>
-    }
-}
-
-/// In a write such as `x←1`, the key is quieter than the value.
-fn command(EntryLabel { key, value }: &EntryLabel) -> Html {
-    let Some(key) = key else {
-        return value.as_str().into();
+    let mut said = EntryText {
+        term,
+        label: cell.label.as_ref().map(|(label, _)| label),
+        is_command: cell.is_command,
+        is_stressed: props.is_subject,
+        font,
+        least: props.least,
     };
-    html! {
-        <>
-            <tspan class="written-key">{ words::isolated(key) }</tspan><tspan class="written-key" dx={ARROW_GAP}>{ "←" }</tspan>
-            <tspan dx={ARROW_GAP}>{ value }</tspan>
-        </>
+    if props.width < WIDTH_FOR_TERM_EM * font
+        || said.indent() + props.longest.max(text_length(cell)) > props.width
+    {
+        said.term = None;
     }
+    said
 }
 
 /// The mark of the last applied entry, which points to the catalog.

@@ -2,6 +2,7 @@
 
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, LEAST_PROJECTED_PX, NARROW_PX, least_font};
+use crate::ui::cluster::views::head::{Details, MIN_MENU_BUTTON_PX};
 
 use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, USUAL};
 
@@ -87,9 +88,6 @@ pub(super) const BAND_HEAD_PX: f64 = 2.5;
 
 /// The distance from the edge of a card to the centre of its node, in radii.
 const CARD_EDGE_RADII: f64 = 1.3;
-
-/// The least width and height of the button that opens a node's menu, which a finger has to hit.
-pub(super) const MIN_MENU_BUTTON_PX: f64 = 24.0;
 
 /// The width of that button as a part of the column's width, and its largest width in the smallest letters.
 const MENU_BUTTON_SHARE: f64 = 0.16;
@@ -208,7 +206,7 @@ impl Measures {
         let small = font(base.small, f64::MAX);
         let is_projector = least >= LEAST_PROJECTED_PX;
         let names_roles = is_narrow && size.height >= PHONE_HEIGHT_FOR_ROLES_PX;
-        let details = Details::new(
+        let details = details(
             column / least,
             proportions.has_line_for_role() || is_projector || names_roles,
         );
@@ -304,7 +302,7 @@ impl Measures {
     /// The distance from the centre of a node to the bottom of its card's head.
     pub(super) fn foot(&self) -> f64 {
         let end_of_texts = match self.details {
-            Details::Beside | Details::Neither => self.head(),
+            Details::Beside | Details::OneLineBeside | Details::Neither => self.head(),
             Details::OneLineBelow => self.below(1.0) + BELOW_TEXT_PX,
             Details::TwoLinesBelow => self.below(2.0) + BELOW_TEXT_PX,
         };
@@ -358,25 +356,13 @@ pub(super) fn corner(column: f64) -> f64 {
 const COLUMN_FOR_TERM_EM: f64 = 3.7;
 const COLUMN_FOR_BESIDE_EM: f64 = 11.0;
 
-/// Where the head of a card shows the node's role and term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Details {
-    Beside,
-    TwoLinesBelow,
-    /// Only one of them has room, so the role is usually left to the shape.
-    OneLineBelow,
-    Neither,
-}
-
-impl Details {
-    /// Chooses by the width of a column, as a multiple of the smallest font size.
-    fn new(column_em: f64, has_line_for_role: bool) -> Self {
-        match (column_em, has_line_for_role) {
-            (COLUMN_FOR_BESIDE_EM.., _) => Self::Beside,
-            (..COLUMN_FOR_TERM_EM, _) => Self::Neither,
-            (_, true) => Self::TwoLinesBelow,
-            (_, false) => Self::OneLineBelow,
-        }
+/// Chooses by the width of a column, as a multiple of the smallest font size.
+fn details(column_em: f64, has_line_for_role: bool) -> Details {
+    match (column_em, has_line_for_role) {
+        (COLUMN_FOR_BESIDE_EM.., _) => Details::Beside,
+        (..COLUMN_FOR_TERM_EM, _) => Details::Neither,
+        (_, true) => Details::TwoLinesBelow,
+        (_, false) => Details::OneLineBelow,
     }
 }
 

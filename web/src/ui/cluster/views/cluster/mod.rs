@@ -21,17 +21,17 @@
 
 mod broken_rules;
 mod caption_focus;
-mod card_head;
+
 mod catalog;
 mod catalog_browsing;
 mod catalog_footer;
 mod catalog_table;
-mod catalog_value;
+
 mod click_cue;
 mod column;
 mod content;
 mod drag;
-mod election_timer;
+
 mod first_click;
 mod invitation;
 mod layout;
@@ -49,9 +49,9 @@ mod meter_counts;
 mod meter_drawing;
 mod meter_replicas;
 mod network;
-mod node;
+
 mod node_hint;
-mod node_label;
+
 mod partition;
 mod picture;
 mod program_exits;

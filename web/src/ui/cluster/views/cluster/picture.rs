@@ -11,15 +11,16 @@ use yew::prelude::*;
 
 use crate::model::MenuTarget;
 use crate::session::{LessonView, use_store, use_view};
-use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
+use crate::ui::cluster::views::head::{Head, HeadPlace, TimerRing};
 use crate::ui::cluster::views::layer::layer;
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::node_and_message_shapes::hatch;
 use crate::ui::cluster::why::{ReasonList, use_answer};
 use crate::ui::shared::widgets::px;
+use crate::{texts, words};
 
 use super::broken_rules::BrokenRulesLabel;
 use super::caption_focus::caption_focus;
@@ -29,7 +30,7 @@ use super::catalog_table::spoken_table;
 use super::click_cue::ClickCue;
 use super::column::{Columns, selection_frame};
 use super::content::{Browsing, Content, Interest};
-use super::election_timer::ElectionTimer;
+
 use super::first_click::FirstClick;
 use super::invitation::InvitationLabel;
 use super::layout::Layout;
@@ -38,13 +39,13 @@ use super::majorities::{TwoMajorities, majorities_of};
 use super::member_health::MemberHealth;
 use super::meter::Meters;
 use super::network::Band;
-use super::node::Node;
+
 use super::partition::Partition;
 use super::program_exits::ProgramExits;
 use super::reason_fitting::{Detail, Fit};
 use super::reasons::Reasons;
 use super::row_labels::RowLabels;
-use super::status::compared_entries;
+use super::status::{compared_entries, is_first_to_time_out};
 use super::stray_messages::StrayMessages;
 
 #[derive(PartialEq, Properties)]
@@ -101,8 +102,9 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let real_cluster = use_view(|view| view.report().cloned());
     let width = layout.size.width;
     let height = layout.size.height;
-    let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
-    let each_node = |draw: &dyn Fn(NodeId) -> Html| ids.iter().copied().map(draw).collect::<Html>();
+    let ids = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0));
+    let heads =
+        Vec::from_iter(ids.filter_map(|node| Some((node, layout.head_place(node.index())?))));
     let has_catalogs = layout.has_catalogs && real_cluster.is_none();
     // The first steps of the course have a single key, and as few controls as possible.
     let has_controls = props.is_usable && (!layout.needs.hides_logs || layout.is_enlarged());
@@ -116,7 +118,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let moving = html! {
         <>
             if has_roles {
-                <g>{ each_node(&|node| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} /> }) }</g>
+                <g>for &(node, place) in &heads { <ElectionTimer key={node.number()} {node} {place} /> }</g>
             }
             if let Some(answer) = survival {
                 <TwoMajorities layout={Rc::clone(layout)} {answer} />
@@ -151,10 +153,11 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
                 if has_roles { <Meters layout={Rc::clone(layout)} /> }
             }
-            <g>{ each_node(&|node| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)}
-                    catalog={content.spoken(node)} open_menu={open_menu.clone()} />
-            }) }</g>
+            <g>
+                for &(node, place) in &heads {
+                    <Head key={node.number()} {node} {place} side={cut_off_with(layout, node)} catalog={content.spoken(node)} {open_menu} />
+                }
+            </g>
             <g>{ props.selected_node.and_then(|node| selection_frame(layout, node)) }</g>
             <g>if let Some((fit, answer)) = fitted { <Reasons layout={Rc::clone(layout)} {answer} {fit} /> }</g>
             // Keys, wires and messages follow after the nodes in the order of the Tab key.
@@ -178,6 +181,19 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             </div>
         </>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct ElectionTimerProps {
+    node: NodeId,
+    place: HeadPlace,
+}
+
+#[component]
+fn ElectionTimer(props: &ElectionTimerProps) -> Html {
+    let ElectionTimerProps { node, place } = *props;
+    let is_first = use_view(move |view| is_first_to_time_out(view, node));
+    html! { <TimerRing {node} {place} {is_first} has_label=true /> }
 }
 
 /// What the columns show. It is worked out again only when the logs, the catalogs or the interest in them change.
@@ -210,4 +226,15 @@ fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
             },
         )
     })
+}
+
+/// Says which nodes are on this node's side of a partition; `None` if it is on no side.
+fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
+    let side = |of: NodeId| layout.columns.get(of.index())?.side;
+    let own = side(node)?;
+    let all = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0));
+    let others: Vec<NodeId> = all
+        .filter(|other| *other != node && side(*other) == Some(own))
+        .collect();
+    Some(words::views::cut_off_with(&others))
 }

@@ -19,6 +19,7 @@ use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::geometry::Area;
+use crate::ui::cluster::views::head::{CardHead, NodeLabel, ring};
 use crate::ui::cluster::views::lesson_focus::Named;
 use crate::ui::cluster::views::message_button::on_activation;
 use crate::ui::cluster::views::node_and_message_shapes::hatch;
@@ -28,14 +29,13 @@ use crate::ui::cluster::views::wrapped_text::{LEADING, line, paragraph, widest, 
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::card_head::CardHead;
 use super::click_cue::ClickCue;
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, NodeContent};
-use super::election_timer::ring;
+
 use super::layout::{Layout, Needs};
 use super::network::arrivals;
-use super::node_label::NodeLabel;
+
 use super::row_labels::RowLabels;
 use super::status::Status;
 use super::status_label;
@@ -161,12 +161,8 @@ fn own_node(
         role(&look, Voice::Technical, SystemKind::Raft),
         words::views::term(Voice::Technical, SystemKind::Raft, look.term),
     ];
-    let label = NodeLabel::new(
-        &look,
-        Some(facts[0].clone()),
-        Some(facts[1].clone()),
-        layout,
-    );
+    let place = &layout.head_place(id.index())?;
+    let label = NodeLabel::new(&look, Some(facts[0].clone()), Some(facts[1].clone()), place);
     let mut said = vec![label.texts().join(" ")];
     said.extend(
         facts
@@ -182,7 +178,7 @@ fn own_node(
         .vote
         .map(|candidate| Status::of_vote(id, candidate));
     let room = layout.meter_area(id.index())?;
-    let (ring_radius, thickness) = ring(&layout.measures);
+    let (ring_radius, thickness) = ring(place.radius);
     let is_follower = known.own.role() == Some(Role::Follower);
     let timer = if is_follower { timer } else { None };
     let NodeControls {
@@ -195,7 +191,7 @@ fn own_node(
         look: &look,
         shape: look.state,
         label: &label,
-        layout,
+        place,
         crash: None,
     };
     Some(html! {

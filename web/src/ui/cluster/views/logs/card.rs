@@ -1,4 +1,4 @@
-//! The cards below the logs: the message of the current step and the answer to it, with the field names of the paper.
+//! The lines below the logs: the message of the current step and the answer to it, with the field names of the paper.
 
 use glassraft_base::NodeId;
 use glassraft_run::RaftStep;
@@ -11,19 +11,13 @@ use crate::words::message_fields::{self, Field, Fields};
 
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
-use super::heights::Cards;
+use super::heights::FIELDS_LINE;
 use super::labels::BOLD;
 use super::layout::Layout;
 
 /// The space on each side of a card's content and between its fields, in em of a field's name.
 const PADDING_EM: f64 = 0.9;
 const SPACE_EM: f64 = 0.9;
-
-/// The font size of a value, in em of a field's name.
-const VALUE_EM: f64 = 1.4;
-
-/// A card is at most this much wider than it has to be.
-const MAX_STRETCH: f64 = 1.35;
 
 /// The most receivers that a card names.
 const MAX_RECEIVERS: usize = 4;
@@ -73,11 +67,6 @@ impl Card {
         text_em(self.message.name) * BOLD * 1.1 + SPACE_EM + text_em(&self.route())
     }
 
-    fn width_em(&self) -> f64 {
-        let fields: f64 = self.message.fields.iter().map(field_em).sum();
-        self.title_em().max(fields - SPACE_EM) + 2.0 * PADDING_EM
-    }
-
     /// The width of everything on a single line.
     fn line_em(&self) -> f64 {
         let fields: f64 = self.message.fields.iter().map(pair_em).sum();
@@ -93,10 +82,6 @@ impl Card {
         let title = phrase!(texts::logs_view::Message, message, from, to).text();
         texts::series([title].into_iter().chain(values)).text()
     }
-}
-
-fn field_em(field: &Field) -> f64 {
-    text_em(field.name).max(text_em(&field.value) * VALUE_EM * BOLD) + SPACE_EM
 }
 
 /// The width of a value beside its name, and the space before them.
@@ -141,16 +126,10 @@ fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
 }
 
 pub(super) fn draw(layout: &Layout) -> Html {
-    let Some(place) = layout.heights.cards else {
+    let heights = &layout.heights;
+    let Some(top) = heights.message_fields else {
         return html! { <g /> };
     };
-    let Cards {
-        first: room,
-        gap,
-        is_stacked,
-        is_slim,
-    } = place;
-    let small = layout.heights.small;
     let cards = match &layout.step {
         Some(step) => cards(layout.system, step),
         None => Vec::from_iter(
@@ -159,62 +138,44 @@ pub(super) fn draw(layout: &Layout) -> Html {
                 .and_then(|message| Card::of(layout.system, &message)),
         ),
     };
-    let widths = cards.iter().map(if is_slim {
-        Card::line_em
-    } else {
-        Card::width_em
-    });
-    // The width of an em, if the cards fill their room.
-    let em = if is_stacked {
-        room.width / widths.fold(1.0, f64::max)
-    } else {
-        (room.width - gap) / widths.sum::<f64>().max(1.0)
-    };
-    let mut area = room;
+    let width = heights.size.width - 2.0 * heights.margin;
+    let font = (width / cards.iter().map(Card::line_em).fold(1.0, f64::max))
+        .min(heights.small)
+        .max(heights.least);
+    let pitch = FIELDS_LINE * heights.small;
     let drawn = cards.iter().enumerate().map(|(number, card)| {
-        if !is_stacked {
-            area.width = card.width_em() * em.min(small * MAX_STRETCH);
-        }
-        let is_compared = number == 0 && !layout.focus.compared.is_empty();
-        let font = em.min(small).max(layout.heights.least);
-        let html = draw_card(card, area, font, (is_compared, is_slim));
-        if is_stacked {
-            area.y += room.height + gap;
-        } else {
-            area.x += area.width + gap;
-        }
-        html
+        let area = Area {
+            x: heights.margin,
+            y: top + number as f64 * pitch,
+            width,
+            height: pitch * 0.9,
+        };
+        draw_card(
+            card,
+            area,
+            font,
+            number == 0 && !layout.focus.compared.is_empty(),
+        )
     });
     html! { <g>{ for drawn }</g> }
 }
 
-fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, bool)) -> Html {
+fn draw_card(card: &Card, area: Area, font: f64, is_compared: bool) -> Html {
     let Fields {
         name,
         fields,
         is_refusal,
     } = &card.message;
-    let line = |part: f64| px(area.y + area.height * if is_slim { 0.5 } else { part });
-    let needed: f64 = fields.iter().map(field_em).sum();
-    let em = ((area.width - (2.0 * PADDING_EM - SPACE_EM) * font) / needed)
-        .clamp(font, font * MAX_STRETCH);
-    let mut left = area.x + PADDING_EM * font;
-    if is_slim {
-        left += (card.title_em() + SPACE_EM) * font;
-    }
+    let y = AttrValue::from(px(area.middle().y));
+    let mut left = area.x + (PADDING_EM + card.title_em() + SPACE_EM) * font;
     let mut is_cut = false;
     let drawn = fields.iter().filter_map(|field| {
-        let (width, indent, value_em) = if is_slim {
-            (pair_em(field) * font, name_em(field) * font, 1.0)
-        } else {
-            (field_em(field) * em, 0.0, VALUE_EM)
-        };
         let x = left;
-        left += width;
+        left += pair_em(field) * font;
         // One ellipsis stands for all fields that have no room.
         if left > area.right() + font * 0.1 {
             let is_first = !std::mem::replace(&mut is_cut, true);
-            return is_first.then(|| html! { <text x={px(x - font * 0.4)} y={line(0.77)} dy="0.36em">{ "…" }</text> });
+            return is_first.then(|| html! { <text x={px(x - font * 0.4)} y={&y} dy="0.36em">{ "…" }</text> });
         }
         let class = classes!(
             "given",
@@ -224,17 +185,16 @@ fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, 
         );
         Some(html! {
             <g data-name={field.name}>
-                <text class="field-name start" x={px(x)} y={line(0.49)} dy="0.36em">{ field.name }</text>
-                <text {class} x={px(x + indent)} y={line(0.77)} dy="0.36em" font-size={px(font * value_em)}>{ &field.value }</text>
+                <text class="field-name start" x={px(x)} y={&y} dy="0.36em">{ field.name }</text>
+                <text {class} x={px(x + name_em(field) * font)} y={&y} dy="0.36em">{ &field.value }</text>
             </g>
         })
     });
     html! {
         <g class={classes!("message-card", is_refusal.then_some("refusal"))} data-testid="message-card" role="img"
             aria-label={card.spoken()} font-size={px(font)}>
-            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)}
-                rx={px((font * 0.7).min(area.height * 0.25))} />
-            <text class="start" x={px(area.x + PADDING_EM * font)} y={line(0.21)} dy="0.36em">
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(area.height * 0.25)} />
+            <text class="start" x={px(area.x + PADDING_EM * font)} y={&y} dy="0.36em">
                 <tspan class="title" font-size={px(font * 1.1)}>{ *name }</tspan>
                 <tspan class="route" dx={px(font * SPACE_EM * 0.8)}>{ card.route() }</tspan>
             </text>

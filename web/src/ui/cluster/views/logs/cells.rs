@@ -5,18 +5,21 @@ use glassraft_explanation::narration::Subject;
 use glassraft_lessons::paper::{snapshot_of, undiscarded};
 use glassraft_lessons::visible_data::lagging_applied;
 use glassraft_raft::configuration_of;
-use glassraft_run::NodeFrame;
+use glassraft_run::{Mishap, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
 use crate::texts::{self, phrase};
-use crate::ui::cluster::entry_texts::{EntryId, command};
+use crate::ui::cluster::entry_texts::{EntryId, EntryLabel, command};
 use crate::ui::shared::widgets::px;
+use crate::words::views::short_term_in;
 
+use super::super::appearance::term_class;
+use super::super::entry::{EntryText, body, pushed_out, rect};
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
-use super::labels::{PADDING_EM, is_bold, is_stressed, label, value_start_em};
+use super::labels::{is_bold, is_stressed, label};
 use super::layout::Layout;
 
 /// The log of a node, around the middle of its row. `asked_about` are the entries that the open answer outlines.
@@ -24,6 +27,7 @@ pub(super) fn draw(
     layout: &Layout,
     node: &NodeFrame,
     asked_about: &[(NodeId, u64)],
+    mishap: Option<&Mishap>,
     on_entry: &Callback<EntryId>,
 ) -> Html {
     if layout.is_blank() {
@@ -54,13 +58,23 @@ pub(super) fn draw(
         .filter_map(|(_, index)| {
             Some(rect("asked-about", area(layout, layout.column_of(*index)?)))
         });
+    let leaving = mishap.iter().flat_map(|own| {
+        own.overwritten
+            .iter()
+            .map(|(index, term)| (*index, *term, own.event))
+    });
+    let pushed = leaving.filter_map(|(index, term, event)| {
+        let column = layout.column_of(index).filter(|own| !own.is_fold())?;
+        Some(pushed_out(area(layout, column), term, event))
+    });
     html! {
-        <g font-size={px(layout.log_font)}>
+        <g font-size={px(layout.log_font)} transform={format!("translate(0 {:.1})", -layout.heights.raised())}>
             <>{ saved(layout, node) }</>
             <>{ snapshot(layout, node) }</>
             <g>{ for cells }</g>
             <g>{ for rings }</g>
             <g>{ for outlines }</g>
+            <g>{ for pushed }</g>
             { deleted(layout, node) }
             { marks(layout, node) }
         </g>
@@ -91,7 +105,7 @@ fn deleted(layout: &Layout, node: &NodeFrame) -> Html {
         let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
         let middle = small.middle();
         Some(html! {
-            <g key={index} class={classes!("chip", "deleted", "uncommitted", format!("term-{}", term % 8))} data-at={index.to_string()}>
+            <g key={index} class={classes!("chip", "deleted", "uncommitted", term_class(term))} data-at={index.to_string()}>
                 { body(small, true, true) }
                 <text class="former" x={px(middle.x)} y={px(middle.y)} dy="0.36em" font-size={px(font)}>{ term }</text>
             </g>
@@ -100,7 +114,7 @@ fn deleted(layout: &Layout, node: &NodeFrame) -> Html {
     html! { <g>{ for cells }</g> }
 }
 
-fn area(layout: &Layout, column: &Column) -> Area {
+pub(super) fn area(layout: &Layout, column: &Column) -> Area {
     let (left, width) = layout.span(column);
     let gap = GAP_EM * layout.log_font;
     let height = layout.heights.cell();
@@ -112,11 +126,6 @@ fn area(layout: &Layout, column: &Column) -> Area {
     }
 }
 
-pub(in super::super) fn rect(class: &'static str, area: Area) -> Html {
-    let corner = (area.height * 0.15).min(area.width * 0.2);
-    html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
-}
-
 /// The ring that highlights a cell. It stays outside of the cell, whose edge says whether the entry is committed.
 fn ring(layout: &Layout, inner: Area) -> Html {
     let width = (layout.log_font * 0.12).max(1.5);
@@ -126,35 +135,62 @@ fn ring(layout: &Layout, inner: Area) -> Html {
         width: inner.width + width * 1.3,
         height: inner.height + width * 1.3,
     };
-    html! { <g stroke-width={px(width)}>{ rect("ring", outer) }</g> }
+    html! { <g stroke-width={px(width)}>{ rect("highlight", outer) }</g> }
 }
 
-/// The box of an entry, or of a fold that ends with it, and its classes.
-pub(in super::super) fn body(area: Area, is_synced: bool, is_struck: bool) -> Html {
-    let inset = area.height * 0.1;
-    let stroke = format!(
-        "M{} {}L{} {}",
-        px(area.x + inset),
-        px(area.bottom() - inset),
-        px(area.right() - inset),
-        px(area.y + inset)
-    );
+fn label_in(layout: &Layout, column: &Column, entry: &LogEntry) -> Option<EntryLabel> {
+    let named = &layout.focus.named;
+    if !column.is_labelled {
+        return None;
+    }
+    label(
+        &layout.frame,
+        entry,
+        named,
+        &layout.known_keys,
+        layout.key_chars,
+    )
+}
+
+/// The term and the value of an entry, or only the number of its term.
+fn text(layout: &Layout, area: Area, entry: &LogEntry, value: Option<&EntryLabel>) -> Html {
+    let Some(label) = value else {
+        return html! { <text class="number" x={px(area.middle().x)} dy="0.36em">{ entry.term() }</text> };
+    };
+    let said = EntryText {
+        term: if layout.has_one_width {
+            short_term_in(layout.system, entry.term())
+        } else {
+            Some(entry.term().to_string())
+        },
+        label: value,
+        is_command: !matches!(Subject::of_entry(entry), Subject::Empty(_)),
+        is_stressed: is_bold(label, &layout.focus.named),
+        font: layout.log_font,
+        least: layout.heights.least,
+    };
+    said.draw(area)
+}
+
+/// An entry in a message, or the last of those that it has in a fold.
+pub(super) fn carried(layout: &Layout, column: &Column, entry: &LogEntry) -> Html {
+    let area = area(layout, column);
+    let value = label_in(layout, column, entry);
     html! {
-        <>
-            { rect("paper", area) }
+        <g key={column.first} class={classes!("chip", "carried", term_class(entry.term()))} data-carried={entry.index().to_string()}>
             { rect("box", area) }
-            if !is_synced { { rect("unsynced", area) } }
-            if is_struck { <path class="struck" d={stroke} stroke-width={px((area.height * 0.05).max(1.2))} /> }
-        </>
+            if column.is_fold() { { ellipsis(layout, area) } } else { { text(layout, area, entry, value.as_ref()) } }
+        </g>
     }
 }
 
-fn body_of(layout: &Layout, node: &NodeFrame, area: Area, entry: &LogEntry) -> Html {
-    body(
-        area,
-        entry.index() <= node.synced,
-        layout.is_struck(node, entry),
-    )
+fn ellipsis(layout: &Layout, area: Area) -> Html {
+    let step = layout.log_font * 0.3;
+    let d = format!(
+        "M{:.1} 0h.01m{step:.1} 0h.01m{step:.1} 0h.01",
+        area.middle().x - step
+    );
+    html! { <path class="ellipsis" stroke-width={px(step * 0.55)} {d} /> }
 }
 
 fn cell(
@@ -166,45 +202,22 @@ fn cell(
 ) -> Html {
     let id = EntryId::of(entry);
     let area = area(layout, column);
-    let named = &layout.focus.named;
-    let value = if column.is_labelled {
-        label(
-            &layout.frame,
-            entry,
-            named,
-            &layout.known_keys,
-            layout.key_chars,
-        )
-    } else {
-        None
-    };
+    let value = label_in(layout, column, entry);
     let is_stressed = value
         .as_ref()
-        .is_some_and(|value| is_stressed(value, named));
+        .is_some_and(|own| is_stressed(own, &layout.focus.named));
+    // A line through the words strikes out an entry that has some.
+    let is_struck = layout.is_struck(node, entry);
     let class = classes!(
         "chip",
         "cell",
-        format!("term-{}", id.term % 8),
+        term_class(id.term),
         (id.index > node.commit).then_some("uncommitted"),
+        (is_struck && value.is_some()).then_some("doomed"),
         is_stressed.then_some("stressed"),
         configuration_of(entry).map(|_| "members"),
         matches!(Subject::of_entry(entry), Subject::Empty(_)).then_some("no-op"),
     );
-    let font = layout.log_font;
-    let text = match value {
-        None => {
-            html! { <text class="number" x={px(area.middle().x)} dy="0.36em">{ id.term }</text> }
-        }
-        Some(value) => html! {
-            <>
-                <text class="number start" x={px(area.x + PADDING_EM * font)} dy="0.36em">{ id.term }</text>
-                <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))}
-                    x={px(area.x + value_start_em(entry) * font)} dy="0.36em">
-                    { value.to_string() }
-                </text>
-            </>
-        },
-    };
     let hint = phrase!(
         texts::logs_view::EntryHint,
         index = id.index,
@@ -215,9 +228,9 @@ fn cell(
         <g key={id.index} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()}
             onclick={on_entry.reform(move |_: MouseEvent| id)}>
             <title>{ hint.text() }</title>
-            { body_of(layout, node, area, entry) }
+            { body(area, id.index <= node.synced, is_struck && value.is_none()) }
             if is_stressed { { ring(layout, area) } }
-            { text }
+            { text(layout, area, entry, value.as_ref()) }
         </g>
     }
 }
@@ -231,17 +244,15 @@ fn fold(layout: &Layout, node: &NodeFrame, column: &Column, newest: &LogEntry) -
     let class = classes!(
         "chip",
         "fold",
-        is_one_term.then(|| format!("term-{}", newest.term() % 8)),
+        is_one_term.then(|| term_class(newest.term())),
         (last > node.commit).then_some("uncommitted"),
     );
     let area = area(layout, column);
-    let x = area.middle().x;
-    let step = layout.log_font * 0.3;
     html! {
         <g key={column.first} {class} data-first={first.to_string()} data-last={last.to_string()}>
             <title>{ phrase!(texts::logs_view::FoldHint, first, last).text() }</title>
-            { body_of(layout, node, area, newest) }
-            <path class="ellipsis" stroke-width={px(step * 0.55)} d={format!("M{:.1} 0h.01m{step:.1} 0h.01m{step:.1} 0h.01", x - step)} />
+            { body(area, last <= node.synced, layout.is_struck(node, newest)) }
+            { ellipsis(layout, area) }
         </g>
     }
 }
@@ -312,9 +323,12 @@ pub(super) fn triangle(x: f64, y: f64, size: f64) -> Html {
     html! { <path class="belief" {d} /> }
 }
 
-/// A dot as high as a [`triangle`] of the same size.
-pub(super) fn dot(x: f64, y: f64, size: f64) -> Html {
-    html! { <circle class="belief" cx={px(x)} cy={px(y + size / 2.0)} r={px(size * 0.44)} /> }
+/// The bar below the entries that a leader knows to match.
+pub(super) fn bar(left: f64, right: f64, y: f64, height: f64) -> Html {
+    html! {
+        <rect class="belief" x={px(left)} y={px(y - height / 2.0)} width={px((right - left).max(height))} height={px(height)}
+            rx={px(height / 2.0)} />
+    }
 }
 
 /// A bar of this height with a flag at its top.
@@ -330,13 +344,15 @@ pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
     html! { <path class="applied-flag" {d} /> }
 }
 
-/// The nextIndex below its cell, and the matchIndex and lastApplied at the ends of theirs. A mark that had to go into a
-/// fold has its number beside it.
+/// The bar up to the matchIndex, the marker below the nextIndex, and the flag of lastApplied. A bar that ends in a fold has its number.
 fn marks(layout: &Layout, node: &NodeFrame) -> Html {
-    let cell = layout.heights.cell();
-    let y = cell * 0.53;
-    let size = (cell * 0.34).min(layout.log_font * 0.6);
-    let font = (cell * 0.34).max(layout.heights.least);
+    let heights = &layout.heights;
+    let cell = heights.cell();
+    let below = (heights.card() - cell) / 2.0 + heights.raised();
+    let y = cell / 2.0 + below / 2.0;
+    let size = (below * 0.55).min(layout.log_font * 0.7).max(4.0);
+    let font = (below * 0.8).min(heights.small * 0.9).max(heights.least);
+    let has_line = below >= font * 0.85;
     let middle = |index: u64| {
         layout
             .column_of(index)
@@ -351,39 +367,39 @@ fn marks(layout: &Layout, node: &NodeFrame) -> Html {
         }
         Some(_) => middle(index),
     };
-    let mark = |name: &'static str, index: u64, x: f64, shape: Html| {
-        let is_folded = layout.column_of(index).is_some_and(Column::is_fold);
-        // The marks of nextIndex and matchIndex can be in the same fold, so their labels go to opposite sides.
-        let (class, beside) = if name == "nextIndex" {
-            ("start", size)
-        } else {
-            ("end", -size)
-        };
-        html! {
-            <g data-mark={name} data-index={index.to_string()} data-x={px(x)}>
-                { shape }
-                if is_folded {
-                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(cell * 0.55)} dy="0.75em"
-                        font-size={px(font)}>
-                        { index }
-                    </text>
-                }
-            </g>
-        }
-    };
+    let is_folded = |index: u64| layout.column_of(index).is_some_and(Column::is_fold);
     let progress = layout.focus.progress(&layout.frame, node.node);
     let next = progress.and_then(|peer| {
-        let x = middle(peer.next_index())?;
-        Some(mark(
-            "nextIndex",
-            peer.next_index(),
-            x,
-            triangle(x, y, size),
-        ))
+        let index = peer.next_index();
+        let x = middle(index)?;
+        let words = texts::logs_view::next(index).text();
+        let width = size + text_em(&words) * font;
+        // The words may reach beyond the last column, which is narrow.
+        let column = layout.column_of(index)?;
+        let room = if layout.columns.last() == Some(column) { 2.0 * (layout.log_right + font - x) } else { layout.span(column).1 };
+        let has_words = has_line && width <= room;
+        let tip = if has_words { (size - width) / 2.0 } else { 0.0 };
+        let said = if has_words { Some(words) } else { is_folded(index).then(|| index.to_string()) };
+        Some(html! {
+            <g class="at-node" data-mark="nextIndex" data-index={index.to_string()} data-x={px(x)}
+                transform={format!("translate({x:.1} {y:.1})")}>
+                { triangle(tip, -size / 2.0, size) }
+                if let Some(text) = said {
+                    <text class="believes start" x={px(tip + size)} dy="0.34em" font-size={px(font)}>{ text }</text>
+                }
+            </g>
+        })
     });
     let matched = progress.and_then(|peer| {
-        let x = end(peer.match_index())?;
-        Some(mark("matchIndex", peer.match_index(), x, dot(x, y, size)))
+        let index = peer.match_index();
+        let x = end(index)?;
+        let gap = GAP_EM * layout.log_font / 2.0;
+        Some(html! {
+            <g data-mark="matchIndex" data-index={index.to_string()} data-x={px(x)}>
+                { bar(layout.log_left + gap, x - gap, y, (size * 0.45).max(2.5)) }
+                if is_folded(index) { <text class="believes end" x={px(x)} y={px(y)} dy="0.34em" font-size={px(font)}>{ index }</text> }
+            </g>
+        })
     });
     let applied = lagging_applied(node).and_then(|index| {
         let x = end(index)?;
@@ -396,5 +412,5 @@ fn marks(layout: &Layout, node: &NodeFrame) -> Html {
         None
     };
     let outline = awaited.map(|column| rect("vacant", area(layout, column)));
-    html! { <><>{ outline }</><>{ next }</><>{ matched }</><>{ applied }</></> }
+    html! { <><>{ outline }</><>{ matched }</><>{ next }</><>{ applied }</></> }
 }

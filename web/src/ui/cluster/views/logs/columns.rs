@@ -1,6 +1,6 @@
 //! Which indexes get a column, which columns show their values, and what is folded. Widths are in em.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::text_width::text_em;
 
@@ -11,10 +11,17 @@ pub(super) const GAP_EM: f64 = 0.24;
 const TIGHT_EM: f64 = 1.35;
 const ROOMY_EM: f64 = 2.5;
 
+/// The least width of a column with values, which is that of a usual entry.
+const VALUES_EM: f64 = 6.2;
+
+/// What such a column needs beyond a tight one: the `t` before the term, and some space after the value.
+const MARK_EM: f64 = 0.6;
+
 const FOLD_EM: f64 = 1.35;
 
-/// How many of the newest indexes are offered the room that is left.
+/// How many of the newest indexes are offered the room that is left, with terms alone and with values.
 const MAX_FILLED: usize = 48;
+const MAX_WITH_VALUES: usize = 14;
 
 /// The indexes that deserve a column. Each list begins with its most important one.
 #[derive(Debug, Default)]
@@ -27,6 +34,8 @@ pub(super) struct Wishes {
     pub(super) labelled: Vec<u64>,
     /// The indexes that get a column if there is room.
     pub(super) useful: Vec<u64>,
+    /// The indexes at which the logs differ, unless those are too many to show.
+    pub(super) differing: Vec<u64>,
     /// The first and the last index at which some log has an entry.
     pub(super) oldest: u64,
     pub(super) last: u64,
@@ -62,7 +71,9 @@ struct Kept(BTreeMap<u64, Option<f64>>);
 pub(super) struct Planner<'a> {
     wishes: &'a Wishes,
     /// The width of the widest cell at an index with its value; `None` if no cell there has one.
-    label_em: &'a dyn Fn(u64) -> Option<f64>,
+    label_em: &'a dyn Fn(u64, usize) -> Option<f64>,
+    /// The longest key that a cell shows, which `label_em` gets after the index.
+    key_chars: usize,
     /// The narrowest column in which every term can be read.
     tight_em: f64,
 }
@@ -71,12 +82,14 @@ impl<'a> Planner<'a> {
     pub(super) fn new(
         wishes: &'a Wishes,
         highest_term: u64,
-        label_em: &'a dyn Fn(u64) -> Option<f64>,
+        label_em: &'a dyn Fn(u64, usize) -> Option<f64>,
+        key_chars: usize,
     ) -> Self {
         let term_em = text_em(&highest_term.to_string()) * 1.13 + 0.6;
         Self {
             wishes,
             label_em,
+            key_chars,
             tight_em: TIGHT_EM.max(term_em),
         }
     }
@@ -90,22 +103,65 @@ impl<'a> Planner<'a> {
         (essential, kept.width_em(self.tight_em))
     }
 
-    /// The columns from index 1 to the one after the last entry, where a nextIndex can point.
+    /// Columns of one width that all show their values; `None` if those that matter do not fit then. With `keeps_all`, all
+    /// useful ones matter.
+    pub(super) fn with_values(&self, room_em: f64, keeps_all: bool) -> Option<Vec<Column>> {
+        let Wishes {
+            named,
+            essential,
+            labelled,
+            useful,
+            differing,
+            oldest,
+            last,
+        } = self.wishes;
+        let newest = Vec::from_iter((*oldest..=*last).rev().take(MAX_WITH_VALUES));
+        let all = || {
+            [named, essential, differing, labelled, useful, &newest]
+                .into_iter()
+                .flatten()
+        };
+        let labels = BTreeSet::from_iter(all())
+            .into_iter()
+            .filter_map(|index| (self.label_em)(*index, self.key_chars));
+        let width_em = (labels.reduce(f64::max)? + MARK_EM).max(VALUES_EM);
+        // The column after the last entry stays empty, so it takes only what is left.
+        let widths = (
+            width_em,
+            room_em + width_em - self.tight_em.max(index_em(last + 1)),
+        );
+        let mut kept = self.first_column();
+        let whole: &[u64] = if keeps_all { useful } else { &[] };
+        let mut needed = [named, essential, differing, whole].into_iter().flatten();
+        if !needed.all(|index| kept.try_add(*index, None, widths)) {
+            return None;
+        }
+        for index in all() {
+            kept.try_add(*index, None, widths);
+        }
+        let mut columns = kept.columns(width_em);
+        for column in &mut columns {
+            column.is_labelled = !column.is_fold();
+            column.width_em = column.width_em.min(room_em - column.left_em);
+        }
+        Some(columns)
+    }
+
+    /// The columns from index 1 to the one after the last entry, where a nextIndex can point. They show only terms, as in the paper's
+    /// Figure 7, except for the values that are wished for.
     pub(super) fn columns(&self, room_em: f64) -> Vec<Column> {
         let mut kept = self.first_column();
         self.add_essential(&mut kept, room_em);
         self.add_useful(&mut kept, room_em);
-        // What is left goes to the values of the newest entries, and then to older entries.
         let roomy_em = ROOMY_EM
             .max(self.tight_em)
             .max(index_em(self.wishes.last + 1));
-        for is_labelled in [true, false] {
-            let newest = (self.wishes.oldest..=self.wishes.last).rev();
-            for index in newest.take(MAX_FILLED) {
-                let label = is_labelled.then(|| (self.label_em)(index)).flatten();
-                if !kept.try_add(index, label, (roomy_em, room_em)) {
-                    break;
-                }
+        for index in (self.wishes.oldest..=self.wishes.last)
+            .rev()
+            .take(MAX_FILLED)
+        {
+            if !kept.try_add(index, None, (roomy_em, room_em)) {
+                break;
             }
         }
         let tight = kept.width_em(self.tight_em);
@@ -128,7 +184,11 @@ impl<'a> Planner<'a> {
 
     fn add(&self, kept: &mut Kept, (labelled, plain): (&[u64], &[u64]), room_em: f64) {
         for index in labelled {
-            kept.try_add(*index, (self.label_em)(*index), (self.tight_em, room_em));
+            kept.try_add(
+                *index,
+                (self.label_em)(*index, self.key_chars),
+                (self.tight_em, room_em),
+            );
         }
         for index in plain {
             kept.try_add(*index, None, (self.tight_em, room_em));
@@ -217,7 +277,7 @@ mod tests {
     #[test]
     fn a_long_log_is_folded_around_what_matters() {
         let wishes = wishes(10_000);
-        let columns = Planner::new(&wishes, 1, &|_| Some(5.0)).columns(30.0);
+        let columns = Planner::new(&wishes, 1, &|_, _| Some(5.0), 0).columns(30.0);
         let own = |index| {
             columns
                 .iter()
@@ -234,15 +294,29 @@ mod tests {
     }
 
     #[test]
+    fn columns_with_values_have_one_width_or_give_way_to_terms() {
+        let wishes = wishes(6);
+        let label_em = |index, _| Some(if index == 2 { 7.0 } else { 4.0 });
+        let planner = Planner::new(&wishes, 1, &label_em, 0);
+        let columns = planner.with_values(55.0, false).expect("seven columns fit");
+        assert!(
+            columns
+                .iter()
+                .all(|it| it.is_labelled && (it.width_em - 7.0 - MARK_EM).abs() < 0.01)
+        );
+        assert_eq!(planner.with_values(14.0, false), None);
+    }
+
+    #[test]
     fn a_long_log_is_read_no_more_often_than_a_short_one() {
         let reads = |last: u64| {
             let wishes = wishes(last);
             let count = Cell::new(0);
-            let label_em = |_| {
+            let label_em = |_, _| {
                 count.set(count.get() + 1);
                 Some(5.0)
             };
-            Planner::new(&wishes, 1, &label_em).columns(40.0);
+            Planner::new(&wishes, 1, &label_em, 0).columns(40.0);
             count.get()
         };
         assert!(reads(1_000_000) <= reads(50));

@@ -2,29 +2,25 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{Configuration, Role};
-use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::{PeerProgress, SystemKind};
+use glassraft_base::Configuration;
+use glassraft_run::NodeFrame;
+use glassraft_world::PeerProgress;
 
-use crate::model::{DisplayState, members_label};
-use crate::texts::{self, Voice};
-use crate::words;
+use crate::model::members_label;
+use crate::texts;
 
-use super::super::appearance::{NodeAppearance, role};
 use super::super::data::KeyValues;
 use super::super::text_width::text_em;
 use super::heights::Heights;
 
 /// The letters of a value in a catalog, as a part of those of the row.
-pub(super) const VALUE_EM: f64 = 0.8;
+const VALUE_EM: f64 = 0.95;
 
 /// The text of a field that has no value.
 const NOTHING: &str = "–";
 
 #[derive(Clone, Debug)]
 pub(super) enum Field {
-    /// The role of each node in a word, and the width of the widest usual one in em.
-    Role(Rc<[String]>, f64),
     /// The buttons that choose between several leaders.
     Selector,
     /// Which of the two halves of a joint configuration a node belongs to.
@@ -44,28 +40,9 @@ pub(super) enum Field {
 }
 
 impl Field {
-    /// The field of the roles. It has room for every role in an election, so that the logs stay in their place during one.
-    pub(super) fn roles(frame: &Frame, voice: Voice, system: SystemKind) -> Self {
-        let looks = frame
-            .nodes
-            .iter()
-            .map(|node| NodeAppearance::of(frame, node));
-        let longest = if system == SystemKind::Raft {
-            Role::Candidate
-        } else {
-            Role::PreCandidate
-        };
-        let usual_em = text_em(words::views::role(voice, system, DisplayState::Up(longest)));
-        Self::Role(
-            looks.map(|look| role(&look, voice, system)).collect(),
-            usual_em,
-        )
-    }
-
     /// The name in the paper, or for tests and styles.
     pub(super) fn name(&self) -> &'static str {
         match self {
-            Self::Role(..) => "role",
             Self::Selector => "selector",
             Self::Membership(_) => "membership",
             Self::Configuration => "configuration",
@@ -83,7 +60,7 @@ impl Field {
     /// The upper and the lower line of the field's heading. The names of the paper are broken at their capitals.
     pub(super) fn heading(&self, heights: &Heights) -> (&'static str, &'static str) {
         match self {
-            Self::Role(..) | Self::Selector | Self::Catalog(..) | Self::HiddenKeys => ("", ""),
+            Self::Selector | Self::Catalog(..) | Self::HiddenKeys => ("", ""),
             Self::Membership(_) | Self::Configuration => ("", texts::logs_view::configuration()),
             Self::CurrentTerm if !heights.has_tall_header => ("", "term"),
             Self::VotedFor if !heights.has_tall_header => ("", "vote"),
@@ -101,7 +78,6 @@ impl Field {
     /// What the field says of a node.
     pub(super) fn text(&self, node: &NodeFrame) -> String {
         match self {
-            Self::Role(names, _) => names[node.node.index()].clone(),
             Self::Selector | Self::HiddenKeys => String::new(),
             Self::Membership(configuration) => membership(configuration, node).to_owned(),
             Self::Configuration => members_label(&node.configuration),
@@ -122,7 +98,6 @@ impl Field {
 
     pub(super) fn font(&self, heights: &Heights) -> f64 {
         let wanted = match self {
-            Self::Role(..) => (heights.small * 0.85).min(heights.font),
             Self::CurrentTerm => heights.font * 0.95,
             Self::Membership(_) | Self::Configuration => heights.small.min(heights.font),
             // Small letters cannot afford to shrink.
@@ -138,15 +113,12 @@ impl Field {
         let (upper, lower) = self.heading(heights);
         let heading = text_em(upper).max(text_em(lower)) * small;
         match self {
-            Self::Role(_, usual_em) => widest.max(usual_em * self.font(heights)),
             Self::Selector => font * 1.5,
             Self::HiddenKeys => small * 2.2,
-            // Each number follows the mark that shows it in the log.
-            Self::NextIndex(_) | Self::MatchIndex(_) => {
-                (widest + self.font(heights)).max(heading) + small * 0.6
-            }
             // The field has room for a usual value from the start, so that the log does not move with each write.
-            Self::Catalog(..) => (widest * 1.13 + font).max(small * 5.4),
+            Self::Catalog(..) => {
+                (widest * 1.13 + font).max(small * if heights.is_narrow() { 5.4 } else { 7.0 })
+            }
             _ => widest.max(heading) + small * 0.6,
         }
     }

@@ -13,6 +13,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use super::super::lesson_focus::Named;
 use super::columns::Wishes;
+use super::exchange::Exchange;
 
 /// A log, or the part in which logs differ, is folded only if it is longer than this.
 const MAX_UNFOLDED: u64 = 14;
@@ -23,6 +24,7 @@ pub(super) struct Focus {
     /// The cells that the current step has compared.
     pub(super) compared: Vec<(NodeId, u64)>,
     pub(super) named: NamedEntries,
+    exchange: Option<Exchange>,
 }
 
 impl Focus {
@@ -31,6 +33,7 @@ impl Focus {
         step: Option<&RaftStep>,
         named: &Named,
         selected: Option<NodeId>,
+        exchange: Option<Exchange>,
     ) -> Self {
         let chosen = leaders(frame).find(|leader| Some(leader.node) == selected);
         Self {
@@ -39,6 +42,7 @@ impl Focus {
                 .and_then(|step| compared(frame, step))
                 .unwrap_or_default(),
             named: NamedEntries::of(named, frame),
+            exchange,
         }
     }
 
@@ -68,6 +72,7 @@ impl Focus {
             .chain(marked)
             .chain(difference)
             .chain([last])
+            .chain(self.exchange.iter().flat_map(Exchange::indexes))
             .chain(progress().map(|peer| peer.next_index()))
             .chain(progress().map(|peer| peer.match_index()));
         let reference = frame
@@ -103,6 +108,9 @@ impl Focus {
                 .filter(exists)
                 .chain((unfolded.unwrap_or(last + 1)..=last).rev())
                 .collect(),
+            differing: difference
+                .filter(|start| last < start + MAX_UNFOLDED)
+                .map_or_else(Vec::new, |start| Vec::from_iter(start..=last)),
             oldest,
             last,
         }

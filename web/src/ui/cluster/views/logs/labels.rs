@@ -10,6 +10,7 @@ use crate::texts;
 use crate::ui::cluster::entry_texts::{EntryLabel, keyed_value, value};
 use crate::words::KnownKeys;
 
+use super::super::entry::EntryText;
 use super::super::text_width::text_em;
 use super::columns::GAP_EM;
 
@@ -17,9 +18,8 @@ use super::columns::GAP_EM;
 pub(super) const MAX_VALUE_CHARS: usize = 12;
 const MAX_NAMED_CHARS: usize = 24;
 
-/// The space on each side of a label, and between its term and its value, in em.
-pub(super) const PADDING_EM: f64 = 0.24;
-const SPACE_EM: f64 = 0.3;
+/// The space after a label, in em.
+const PADDING_EM: f64 = 0.05;
 
 /// The most values that are bold at once.
 const MAX_BOLD: usize = 3;
@@ -76,12 +76,7 @@ pub(super) fn is_stressed(text: &EntryLabel, named: &NamedEntries) -> bool {
     named.stressed.contains(&text.value)
 }
 
-/// Where the value of a cell begins, in em from its left edge.
-pub(super) fn value_start_em(entry: &LogEntry) -> f64 {
-    PADDING_EM + text_em(&entry.term().to_string()) * BOLD + SPACE_EM
-}
-
-/// The width of a column that shows the values at an index. `None` if no entry there has one.
+/// The width of a column that shows the values at an index after the numbers of their terms. `None` if no entry there has one.
 pub(super) fn label_em(
     frame: &Frame,
     index: u64,
@@ -93,7 +88,15 @@ pub(super) fn label_em(
     let widths = entries.filter_map(|entry| {
         let text = label(frame, entry, named, known, key_chars)?;
         let weight = if is_bold(&text, named) { BOLD } else { 1.0 };
-        Some(value_start_em(entry) + text_em(&text.to_string()) * weight + PADDING_EM + GAP_EM)
+        let term = EntryText {
+            term: Some(entry.term().to_string()),
+            label: None,
+            is_command: true,
+            is_stressed: false,
+            font: 1.0,
+            least: 1.0,
+        };
+        Some(term.indent() + text_em(&text.to_string()) * weight + PADDING_EM + GAP_EM)
     });
     widths.reduce(f64::max)
 }

@@ -1,11 +1,11 @@
-//! The lane beside the badges, in which messages travel from row to row.
+//! The lane beside the heads, in which messages travel from row to row.
 
 use glassraft_base::NodeId;
 
 use super::super::geometry::Point;
 use super::heights::Heights;
 
-/// A message keeps this part of its way clear of each badge, so that those that leave together can be told apart.
+/// A message keeps this part of its way clear of each head, so that those that leave together can be told apart.
 const CLEAR: f64 = 0.2;
 
 /// The size of the letter in a message, and the width of its shape, before they are scaled.
@@ -17,20 +17,20 @@ const PLACES: u8 = 12;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Lane {
-    pub(super) left: f64,
+    pub(super) right: f64,
     pub(super) width: f64,
     pub(super) rows: usize,
     pub(super) heights: Heights,
 }
 
 impl Lane {
-    /// The control points of the curve between two badges. A longer way swings out further, so that ways do not coincide.
+    /// The control points of the curve between two heads. A longer way swings out further, so that ways do not coincide.
     fn curve(&self, from: NodeId, to: NodeId) -> [Point; 4] {
         let distance = from.index().abs_diff(to.index()) as f64;
         let reach =
             self.width * (0.4 + 0.65 * distance / self.rows.saturating_sub(1).max(1) as f64);
         let point = |node: NodeId, x: f64| Point {
-            x: self.left + x,
+            x: self.right - x,
             y: self.heights.middle(node.index()),
         };
         [
@@ -66,9 +66,9 @@ impl Lane {
     pub(super) fn place(&self, from: NodeId, to: NodeId, progress: f64, taken: &[Point]) -> Point {
         let point = |part: f64| {
             let Point { x, y } = self.at(from, to, CLEAR + (1.0 - 2.0 * CLEAR) * part);
-            let furthest = self.left + self.width - MESSAGE_PX * self.scale() * 0.55;
+            let furthest = self.right - self.width + MESSAGE_PX * self.scale() * 0.55;
             Point {
-                x: x.min(furthest),
+                x: x.max(furthest),
                 y,
             }
         };

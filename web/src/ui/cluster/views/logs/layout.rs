@@ -1,44 +1,42 @@
-//! What the Logs view shows, and where. When the width is short, the fields give way before the logs shrink.
+//! What the Logs view shows, and where.
 
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
 use glassraft_lessons::paper::has_own_members;
 use glassraft_lessons::sides::Sides;
-use glassraft_lessons::visible_data::{
-    MAX_KEYS, WantedKeys, hidden_keys, is_contradicted, leaders,
-};
+use glassraft_lessons::visible_data::{WantedKeys, is_contradicted};
 use glassraft_run::{Frame, NodeFrame, RaftStep};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Packet, RaftMessage, SystemKind};
 
 use crate::browser::Size;
-use crate::model::PageView;
-use crate::session::View;
+
+use crate::session::{LessonView, View};
 use crate::texts::Voice;
 use crate::ui::cluster::entry_texts::{SHORT_KEY_CHARS, key_lengths};
 use crate::ui::cluster::rules::DecidingRule;
 use crate::words::KnownKeys;
 use crate::words::rule_changes::about;
-use crate::words::systems::first_key;
 
 use super::super::appearance::names_changes;
-use super::super::data::{Fingerprint, KeyValues};
+use super::super::data::Fingerprint;
 use super::super::display::{DisplayKind, NARROW_PX, least_font};
-use super::super::geometry::Point;
+use super::super::geometry::Area;
+use super::super::head::{Corners, Details, Extent, HeadPlace};
 use super::super::lesson_focus::Named;
 use super::columns::{Column, Planner};
+use super::exchange::Exchange;
+use super::field_choice::{AskedFields, fitting_fields};
 use super::fields::Field;
 use super::focus::Focus;
-use super::heights::Heights;
-use super::labels::{MAX_VALUE_CHARS, label_em};
+use super::heights::{Heights, Wanted};
+use super::labels::label_em;
 use super::lane::Lane;
 
-/// The logs have at least this part of the width, however short they are.
-const LOG_SHARE: f64 = 0.4;
-
-/// The logs' least part of the width on a projector, whose fields are wide, unless a lesson names what matters.
-const PROJECTED_LOG_SHARE: f64 = 0.24;
+/// The logs have at least this part of the width, however short they are, unless the user has asked for the variables.
+const LOG_SHARE: f64 = 0.5;
+const SHARE_BESIDE_VARIABLES: f64 = 0.24;
 
 /// Logs that name their keys may need this part of the width, in the smallest letters.
 const KEYED_SHARE: f64 = 0.3;
@@ -50,8 +48,31 @@ const SHRUNK: f64 = 0.8;
 /// The keys give way if they would leave fewer entries than this with their values.
 const MIN_LABELS: usize = 2;
 
-/// The place of matchIndex and nextIndex among the fields that appear as the room grows.
-const BELIEFS_RANK: usize = 3;
+/// With this many entries in sight, neither the letters shrink nor the keys give way for the sake of older ones.
+const ENOUGH_LABELS: usize = 5;
+
+/// From this width on, in small letters, the heads name their roles and terms.
+const WIDE_HEADS_EM: f64 = 48.0;
+
+/// What the user has chosen in the view.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) struct Choices {
+    /// The leader whose nextIndex and matchIndex are marked.
+    pub(super) leader: Option<NodeId>,
+    /// Whether the nodes' variables and the message's fields are shown under the paper's names.
+    pub(super) shows_variables: bool,
+}
+
+impl Choices {
+    /// The least part of the width that the logs have.
+    fn log_share(self) -> f64 {
+        if self.shows_variables {
+            SHARE_BESIDE_VARIABLES
+        } else {
+            LOG_SHARE
+        }
+    }
+}
 
 /// A field with its left edge and its width.
 pub(super) struct Placed {
@@ -73,43 +94,48 @@ pub(super) struct Layout {
     pub(super) message: Option<RaftMessage>,
     /// The message that the caption names: the one that the step has received, unless it is about what the leader sends.
     pub(super) named_message: Option<Packet>,
+    pub(super) exchange: Option<Exchange>,
     pub(super) focus: Focus,
     /// Whether a lesson waits for an answer.
     pub(super) is_asking: bool,
     pub(super) sides: Sides,
     pub(super) heights: Heights,
-    /// The left edge of the badges. The sides of a partition are shown before it.
-    pub(super) badges: f64,
+    /// The left edge of the cards. The sides of a partition and the ways of the messages are shown before it.
+    pub(super) cards: f64,
+    pub(super) head_width: f64,
     pub(super) fields: Vec<Placed>,
     /// The edges of the room for the logs, and the size of their letters.
     pub(super) log_left: f64,
     pub(super) log_right: f64,
     pub(super) log_font: f64,
     pub(super) columns: Vec<Column>,
+    /// Whether all columns show their values. Otherwise, terms are bare numbers.
+    pub(super) has_one_width: bool,
     /// The longest key that an entry shows.
     pub(super) key_chars: usize,
     pub(super) known_keys: KnownKeys,
 }
 
 impl Layout {
-    /// Lays out the view. `selected` is the leader that the user has chosen, and `is_asking` whether a lesson waits for an answer.
     pub(super) fn new(
         view: &View,
         named: &Named,
-        selected: Option<NodeId>,
-        is_asking: bool,
+        choices: Choices,
+        exchange: Option<Exchange>,
         (size, kind): (Size, DisplayKind),
     ) -> Self {
+        let lesson = view.throttled.lesson.as_ref();
+        let is_asking = lesson.is_some_and(LessonView::waits_for_answer);
         let frame = Fingerprint::frame(view);
         // A phone, or the picture beside a vote, has room only for the logs.
         let is_vote = is_asking && size.width < NARROW_PX;
         let step = if is_vote {
             None
         } else {
-            view.throttled.step.clone()
+            shown_step(view, choices)
         };
         let broken_rules = view.modifications();
-        let focus = Focus::new(frame, step.as_deref(), named, selected);
+        let focus = Focus::new(frame, step.as_deref(), named, choices.leader, exchange);
         let wishes = focus.wishes(frame);
         let known_keys = KnownKeys::of(frame);
         let key_chars = fitting_key_chars(
@@ -118,70 +144,63 @@ impl Layout {
             &known_keys,
             size.width / least_font(kind, size),
         );
-        let label = |index| label_em(frame, index, &focus.named, &known_keys, key_chars);
         let highest_term = frame.nodes.iter().map(|node| node.term).max().unwrap_or(0);
-        let (essential_em, useful_em) = Planner::new(&wishes, highest_term, &label).needed_em();
-        // Under a workload, the width that the logs need changes all the time, so fitting the badges and fields to it would make them
+        let label = |index, chars| label_em(frame, index, &focus.named, &known_keys, chars);
+        let planner = |chars| Planner::new(&wishes, highest_term, &label, chars);
+        let (essential_em, useful_em) = planner(key_chars).needed_em();
+        // Under a workload, the width that the logs need changes all the time, so fitting the heads and fields to it would make them
         // flicker.
         let is_steady = frame.workload.clients == 0;
-        let heights = Heights::new(
-            (size, kind),
-            frame.nodes.len(),
-            !is_vote,
-            !broken_rules.is_empty(),
-            has_own_members(frame) && !is_vote,
-        )
-        .leaving_room_for(if is_steady { essential_em } else { 0.0 });
+        let wanted = wanted_parts(view, named, choices, size, is_vote);
+        let mut heights = Heights::new(size, kind, frame.nodes.len(), wanted)
+            .leaving_room_for(if is_steady { essential_em } else { 0.0 });
+        let exchange = if heights.lane > 0.0 { exchange } else { None };
+        heights.receiver = exchange.map(|shown| shown.packet.to.index());
         let sides = Sides::of(frame);
-        let has_gutter =
-            !sides.groups.is_empty() || kind == DisplayKind::Page && !heights.is_narrow();
-        let badges = heights.margin + if has_gutter { heights.small * 1.5 } else { 0.0 };
-        let left = badges + badge_width(&heights) + lane_width(&heights);
+        let cards = cards_left(&heights, &sides);
+        let head_width = head_width(&heights);
+        let left = cards + head_width;
         let right = size.width - heights.margin - heights.small * 0.3;
 
-        let needed = if is_steady {
-            (useful_em * heights.font).max(size.width * log_share(view, kind))
+        // A table or a lesson is about its whole logs, which are not folded for the sake of values or catalogs.
+        let keeps_all = lesson.is_some() || frame.loaded_at().is_some();
+        let whole = if is_steady && keeps_all {
+            useful_em * heights.font
         } else {
-            size.width * 0.55
+            0.0
         };
+        let needed = whole.max(size.width * choices.log_share());
         let keys = WantedKeys::of(
             frame,
             Fingerprint::typed_key(view),
             named,
             &focus.named.values,
         );
-        let [mut before, after] = fitting_fields(
-            view,
-            kind,
-            (&keys, named, &focus),
-            &heights,
-            right - left - needed,
-        );
-
+        let asked = AskedFields {
+            keys: &keys,
+            named,
+            shows_variables: choices.shows_variables,
+            needs_term: head_place(&heights, cards, head_width, 0).details == Details::Neither,
+        };
+        let [before, after] =
+            fitting_fields(view, kind, &asked, &focus, &heights, right - left - needed);
         let width = |field: &Field| field.width(&heights, &frame.nodes);
-        // The badges show the roles too, so those give way before entries are folded.
-        let taken = before.iter().chain(&after).map(width).sum::<f64>() + heights.small * 0.3;
-        if is_steady
-            && taken + useful_em * (heights.font * SHRUNK).max(heights.least) > right - left
-        {
-            before.retain(|field| !matches!(field, Field::Role(..)));
-        }
-        let log_left = left + before.iter().map(width).sum::<f64>() + heights.small * 0.3;
+        let log_left = left + before.iter().map(width).sum::<f64>() + heights.small * 0.5;
         let log_right = right - after.iter().map(width).sum::<f64>();
         let room = (log_right - log_left).max(1.0);
-        let log_font = (room / useful_em)
-            .clamp(heights.font * SHRUNK, heights.font)
-            .min(room / essential_em)
-            .max(heights.least);
-        let (key_chars, columns) = with_or_without_keys(key_chars, |chars| {
-            let label = |index| label_em(frame, index, &focus.named, &known_keys, chars);
-            Planner::new(&wishes, highest_term, &label).columns(room / log_font)
-        });
+        let fonts = log_fonts(&heights, room / essential_em, room / useful_em);
+        let Plan {
+            key_chars,
+            log_font,
+            columns,
+            has_one_width,
+        } = best_plan(key_chars, room, fonts, keeps_all, &planner);
         Self {
             fields: side_by_side(before, left, &width)
                 .chain(side_by_side(after, log_right, &width))
                 .collect(),
             columns,
+            has_one_width,
             frame: frame.clone(),
             system: view.setup.system,
             voice: view.voice,
@@ -195,7 +214,9 @@ impl Layout {
             is_asking,
             sides,
             heights,
-            badges,
+            cards,
+            head_width,
+            exchange,
             log_left,
             log_right,
             log_font,
@@ -214,17 +235,13 @@ impl Layout {
         self.frame.nodes.iter().all(|node| node.last_index() == 0)
     }
 
-    /// The centre of a node's badge.
-    pub(super) fn badge(&self, node: NodeId) -> Point {
-        Point {
-            x: self.badges + badge_width(&self.heights) / 2.0,
-            y: self.heights.middle(node.index()),
-        }
+    pub(super) fn head(&self, node: NodeId) -> HeadPlace {
+        head_place(&self.heights, self.cards, self.head_width, node.index())
     }
 
     pub(super) fn lane(&self) -> Lane {
         Lane {
-            left: self.badges + badge_width(&self.heights),
+            right: self.cards,
             width: lane_width(&self.heights),
             rows: self.frame.nodes.len(),
             heights: self.heights,
@@ -244,27 +261,86 @@ impl Layout {
     }
 }
 
-/// The columns that `plan` makes for keys of this length, or for no keys if those would crowd out the values, with the length chosen.
-fn with_or_without_keys(
+/// The usual font size of the logs, a shrunk one, and that of logs with terms alone. The arguments are the sizes at which the essential
+/// and the useful columns would just fit.
+fn log_fonts(heights: &Heights, essential: f64, useful: f64) -> [f64; 3] {
+    let shrunk = heights.font * SHRUNK;
+    [
+        heights.font,
+        shrunk,
+        useful.clamp(shrunk, heights.font).min(essential),
+    ]
+    .map(|font| font.max(heights.least))
+}
+
+struct Plan {
     key_chars: usize,
-    plan: impl Fn(usize) -> Vec<Column>,
-) -> (usize, Vec<Column>) {
-    let labels = |columns: &[Column]| columns.iter().filter(|column| column.is_labelled).count();
-    let keyed = plan(key_chars);
-    let bare = plan(0);
-    if labels(&keyed) < labels(&bare).min(MIN_LABELS) {
-        (0, bare)
-    } else {
-        (key_chars, keyed)
+    log_font: f64,
+    columns: Vec<Column>,
+    has_one_width: bool,
+}
+
+impl Plan {
+    /// The number of columns that show their values.
+    fn labels(&self) -> usize {
+        self.columns
+            .iter()
+            .filter(|column| column.is_labelled)
+            .count()
     }
 }
 
-/// The least part of the width that the logs have.
-fn log_share(view: &View, kind: DisplayKind) -> f64 {
-    if kind == DisplayKind::Projected && view.throttled.lesson.is_none() {
-        PROJECTED_LOG_SHARE
+/// Columns have one width and show values while those fit, if need be in the `shrunk` font size or without their keys.
+fn best_plan<'a>(
+    key_chars: usize,
+    room: f64,
+    [usual, shrunk, of_terms]: [f64; 3],
+    keeps_all: bool,
+    planner: &impl Fn(usize) -> Planner<'a>,
+) -> Plan {
+    let with_values = |(chars, log_font)| {
+        let columns = planner(chars).with_values(room / log_font, keeps_all)?;
+        Some(Plan {
+            key_chars: chars,
+            log_font,
+            columns,
+            has_one_width: true,
+        })
+    };
+    let lengths = (key_chars > 0).then_some(key_chars).into_iter().chain([0]);
+    let tried = lengths.flat_map(|chars| [(chars, usual), (chars, shrunk)]);
+    let mut best = None;
+    for plan in tried.filter_map(with_values) {
+        if plan.labels() > ENOUGH_LABELS || !plan.columns.iter().any(Column::is_fold) {
+            return plan;
+        }
+        best = Some(plan);
+    }
+    if let Some(plan) = best {
+        return plan;
+    }
+    let log_font = of_terms;
+    let with_terms = |chars| Plan {
+        key_chars: chars,
+        log_font,
+        columns: planner(chars).columns(room / log_font),
+        has_one_width: false,
+    };
+    let keyed = with_terms(key_chars);
+    let bare = with_terms(0);
+    if keyed.labels() < bare.labels().min(MIN_LABELS) {
+        bare
     } else {
-        LOG_SHARE
+        keyed
+    }
+}
+
+/// The latest step. One that the caption has left behind would only distract, unless a lesson or the user has asked for its message.
+fn shown_step(view: &View, choices: Choices) -> Option<Rc<RaftStep>> {
+    if view.throttled.lesson.is_some() || choices.shows_variables {
+        view.throttled.step.clone()
+    } else {
+        view.present_step().cloned()
     }
 }
 
@@ -280,8 +356,8 @@ fn named_message(view: &View, step: &RaftStep) -> Option<Packet> {
 fn fitting_key_chars(frame: &Frame, focus: &Focus, known: &KnownKeys, width_em: f64) -> usize {
     let fits = |chars: &usize| {
         let wishes = focus.wishes(frame);
-        let label = |index| label_em(frame, index, &focus.named, known, *chars);
-        let (essential_em, useful_em) = Planner::new(&wishes, 0, &label).needed_em();
+        let label = |index, length| label_em(frame, index, &focus.named, known, length);
+        let (essential_em, useful_em) = Planner::new(&wishes, 0, &label, *chars).needed_em();
         if *chars > SHORT_KEY_CHARS {
             frame.workload.clients == 0 && useful_em <= width_em * KEYED_SHARE
         } else {
@@ -291,112 +367,52 @@ fn fitting_key_chars(frame: &Frame, focus: &Focus, known: &KnownKeys, width_em: 
     key_lengths(frame).iter().copied().find(fits).unwrap_or(0)
 }
 
-fn badge_width(heights: &Heights) -> f64 {
-    heights.radius() * 2.6
+/// What the view would like to show beside its rows. `is_vote` says that it has room only for the logs.
+fn wanted_parts(view: &View, named: &Named, choices: Choices, size: Size, is_vote: bool) -> Wanted {
+    let frame = Fingerprint::frame(view);
+    Wanted {
+        lane: !is_vote && frame.nodes.len() > 1 && view.setup.system.has_raft_log(),
+        // A lesson's text speaks of the fields.
+        message_fields: choices.shows_variables
+            || view.throttled.lesson.is_some() && size.width >= NARROW_PX,
+        variables: choices.shows_variables || !named.variables.is_empty(),
+        notice: !view.modifications().is_empty(),
+        majorities: has_own_members(frame) && !is_vote,
+    }
+}
+
+fn head_place(heights: &Heights, left: f64, width: f64, row: usize) -> HeadPlace {
+    let area = Area {
+        x: left,
+        y: heights.middle(row) - heights.card() / 2.0,
+        width,
+        height: heights.card(),
+    };
+    HeadPlace::filling(area, Corners::Left, (heights.font, heights.least), false)
+}
+
+fn head_width(heights: &Heights) -> f64 {
+    let extent = if heights.is_cramped {
+        Extent::Shape
+    } else if heights.size.width >= WIDE_HEADS_EM * heights.small {
+        Extent::Texts
+    } else {
+        Extent::Button
+    };
+    HeadPlace::width(heights.card(), (heights.font, heights.least), extent)
+}
+
+fn cards_left(heights: &Heights, sides: &Sides) -> f64 {
+    let gutter = if sides.groups.is_empty() {
+        0.0
+    } else {
+        heights.small * 1.5
+    };
+    heights.margin + gutter + lane_width(heights)
 }
 
 fn lane_width(heights: &Heights) -> f64 {
-    heights.font * if heights.is_narrow() { 1.6 } else { 2.3 }
-}
-
-/// The fields before the logs and after them: those that are always shown or that the text names, and then as many as fit into `room`.
-fn fitting_fields(
-    view: &View,
-    kind: DisplayKind,
-    (keys, focus, marked): (&WantedKeys, &Named, &Focus),
-    heights: &Heights,
-    room: f64,
-) -> [Vec<Field>; 2] {
-    let frame = Fingerprint::frame(view);
-    let system = view.setup.system;
-    let is_presented = kind == DisplayKind::Projected || view.page == PageView::Presenting;
-    let has_roles = kind == DisplayKind::Projected && !heights.is_narrow();
-    let roles = has_roles.then(|| Field::roles(frame, view.voice, system));
-    // In a lesson, a key has no column while it is only in the logs, or while the text is not about data.
-    let is_about_data = focus.has_catalogs || !focus.keys.is_empty() || !focus.values.is_empty();
-    let is_worth_showing = |key: &Rc<[u8]>| {
-        view.throttled.lesson.is_none()
-            || is_about_data && frame.nodes.iter().any(|node| node.held(key).is_some())
-    };
-    let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());
-    let configuration = frame.leader().or(newest).map(|node| &node.configuration);
-    let joint = configuration.filter(|configuration| !configuration.outgoing.is_empty());
-    let members = has_own_members(frame)
-        .then_some(Field::Configuration)
-        .or(joint.cloned().map(Field::Membership));
-    let beliefs = Rc::from_iter(
-        frame
-            .nodes
-            .iter()
-            .map(|node| marked.progress(frame, node.node)),
-    );
-    // These fields stay during an election, so that the logs do not move.
-    let has_beliefs =
-        frame.nodes.len() > 1 && system.has_raft_log() && system != SystemKind::Maelstrom;
-    let with = |(extras, names_roles): (usize, bool)| {
-        // The paper's variable names need a header of two lines. Without one, such a field appears only if the text names it.
-        let named = |rank: usize, field: Field| {
-            let has_room = extras >= rank && heights.has_tall_header;
-            (has_room || focus.variables.contains(&field.name())).then_some(field)
-        };
-        let before = [
-            if names_roles { roles.clone() } else { None },
-            (leaders(frame).count() > 1).then_some(Field::Selector),
-            members.clone(),
-            Some(Field::CurrentTerm),
-            named(1, Field::VotedFor),
-        ];
-        let commit = is_presented.then_some(Field::CommitIndex);
-        let belief = |field: Field| {
-            if has_beliefs {
-                named(BELIEFS_RANK, field)
-            } else {
-                None
-            }
-        };
-        let numbers = [
-            belief(Field::MatchIndex(Rc::clone(&beliefs))),
-            belief(Field::NextIndex(Rc::clone(&beliefs))),
-            commit.or_else(|| named(4, Field::CommitIndex)),
-            named(5, Field::LastApplied),
-        ];
-        let count = usize::from(extras >= 2) + extras.saturating_sub(5);
-        let mut shown = keys.first(count);
-        // An empty catalog can be clicked, too.
-        if shown.is_empty() && count > 0 {
-            shown.push(first_key(system).as_bytes().into());
-        }
-        shown.retain(is_worth_showing);
-        let counts =
-            !heights.has_tall_header && !shown.is_empty() && hidden_keys(frame, &shown) > 0;
-        let catalog = shown.into_iter().map(|key| {
-            let values = KeyValues::of(frame, &key, MAX_VALUE_CHARS);
-            Field::Catalog(key, values)
-        });
-        let after = numbers
-            .into_iter()
-            .flatten()
-            .chain(catalog)
-            .chain(counts.then_some(Field::HiddenKeys));
-        [
-            before.into_iter().flatten().collect::<Vec<_>>(),
-            after.collect(),
-        ]
-    };
-    let fits = |fields: &[Vec<Field>; 2]| {
-        let all = fields.iter().flatten();
-        all.map(|field| field.width(heights, &frame.nodes))
-            .sum::<f64>()
-            <= room
-    };
-    // The badges show the roles too, so those give way to the leader's beliefs.
-    let rich = (BELIEFS_RANK..=4 + MAX_KEYS)
-        .rev()
-        .map(|extras| (extras, true));
-    let without_roles = has_beliefs.then_some((BELIEFS_RANK, false));
-    let poor = (1..BELIEFS_RANK).rev().map(|extras| (extras, true));
-    let mut richest_first = rich.chain(without_roles).chain(poor).map(with);
-    richest_first.find(fits).unwrap_or_else(|| with((0, true)))
+    heights.font * if heights.is_narrow() { 1.6 } else { 2.0 }
 }
 
 /// Places fields one after another, from `start` to the right.

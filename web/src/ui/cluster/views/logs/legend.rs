@@ -10,9 +10,10 @@ use crate::texts;
 use crate::ui::shared::widgets::px;
 use crate::words::legend::Mark;
 
+use super::super::entry::{body, rect};
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
-use super::cells::{body, dot, flag, rect, triangle};
+use super::cells::{bar, flag, triangle};
 use super::fields::Field;
 use super::layout::Layout;
 
@@ -131,6 +132,10 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
     let cell = square(22.0);
     let letter = |text: &'static str| html! { <text dy="0.36em">{ text }</text> };
     let all = [
+        (
+            Mark::Piece,
+            html! { <g class="piece term-1">{ rect("piece-body", square(26.0)) }{ letter("t1") }</g> },
+        ),
         (Mark::NextIndex, centred(Sign::Next)),
         (Mark::MatchIndex, centred(Sign::Match)),
         (Mark::Applied, centred(Sign::Applied)),
@@ -149,7 +154,7 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
         ),
         (
             Mark::Subject,
-            html! { <g stroke-width="2">{ rect("ring", cell) }</g> },
+            html! { <g stroke-width="2">{ rect("highlight", cell) }</g> },
         ),
         (
             Mark::Folded,
@@ -226,7 +231,11 @@ fn in_use(layout: &Layout, names_leader: bool) -> Vec<(Sign, String)> {
             "lastApplied",
             nodes().any(|node| lagging_applied(node).is_some()),
         ),
-        (Sign::Term, texts::logs_view::entry_term(), true),
+        (
+            Sign::Term,
+            texts::logs_view::entry_term(),
+            !layout.has_one_width,
+        ),
     ];
     let used = others.into_iter().filter(|(.., is_used)| *is_used);
     items.extend(used.map(|(sign, text, _)| (sign, text.to_owned())));
@@ -245,7 +254,7 @@ fn sign(sign: Sign, font: f64) -> Html {
     let size = font * 0.75;
     match sign {
         Sign::Next => triangle(x, -size / 2.0, size),
-        Sign::Match => dot(x, -size / 2.0, size),
+        Sign::Match => bar(0.0, side, 0.0, font * 0.3),
         Sign::Applied => flag(x, area.y, side),
         Sign::Committed => html! { <g class="chip term-1">{ body(area, true, false) }</g> },
         Sign::Contradicted => html! { <g class="chip uncommitted">{ body(area, true, true) }</g> },

@@ -3,10 +3,11 @@
 //! A [`Layout`] says what is drawn where. It is made again only when a node changes, and reads a bounded number of entries
 //! however long the logs are. Only the election timers, the clients and the messages in flight follow each animation frame.
 
-mod badge;
 mod card;
 mod cells;
 mod columns;
+mod exchange;
+mod field_choice;
 mod fields;
 mod focus;
 mod heights;
@@ -16,6 +17,7 @@ mod layout;
 mod legend;
 mod majorities;
 mod network;
+mod piece;
 mod spoken_row;
 mod table;
 
@@ -38,21 +40,24 @@ use crate::ui::shared::widgets::{PtrEq, px};
 use super::client::ClientMarks;
 use super::data::Fingerprint;
 use super::display::DisplayKind;
+use super::head::{Head, TimerRing};
 use super::lesson_focus::use_named;
 use super::node_and_message_shapes::hatch;
-use super::node_controls::NodeControls;
 
-pub(super) use cells::{body as cell_body, rect as cell_rect};
 pub(crate) use legend::marks_of_logs;
 
-use badge::{Badge, BadgeTimer};
-use layout::Layout;
+use exchange::Exchange;
+use layout::{Choices, Layout};
 use network::Flights;
+use piece::Piece;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LogsPictureProps {
     pub(super) size: Size,
     pub(super) kind: DisplayKind,
+    /// Whether the picture takes clicks, unlike a picture in a file.
+    #[prop_or_default]
+    pub(super) is_usable: bool,
     /// Whether messages are drawn that tell their receivers nothing new.
     #[prop_or_default]
     pub(super) shows_all: bool,
@@ -79,6 +84,8 @@ struct Shown {
     step: Option<u64>,
     /// The number of events after the current stop.
     stop: Option<u64>,
+    is_step_present: bool,
+    exchange: Option<Exchange>,
     is_lesson: bool,
     is_asking: bool,
     modifications: Vec<&'static str>,
@@ -103,6 +110,8 @@ impl Shown {
                 .collect(),
             step: throttled.step.as_ref().map(|step| step.events.end),
             stop: view.stop().map(|stop| stop.events.end),
+            is_step_present: view.present_step().is_some(),
+            exchange: Exchange::of(view),
             is_lesson: throttled.lesson.is_some(),
             is_asking: throttled
                 .lesson
@@ -118,41 +127,52 @@ impl Shown {
 pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
     let LogsPictureProps { size, kind, .. } = *props;
     let store = use_store();
-    let selected = use_state_eq(|| None::<NodeId>);
-    let on_select = {
-        let set = selected.setter();
-        use_callback((), move |leader, ()| set.set(Some(leader)))
-    };
-    let inputs = (use_view(Shown::of), use_named(), *selected, size, kind);
-    let layout = PtrEq(use_memo(inputs, |(shown, named, leader, ..)| {
-        Layout::new(&store.view(), named, *leader, shown.is_asking, (size, kind))
-    }));
-    let asked_about = use_view(|view| Some(view.why.answer()?.entries.clone())).unwrap_or_default();
-    let heights = &layout.heights;
-    let nodes = || layout.frame.nodes.iter().map(|node| node.node);
-    let centers: Vec<_> = nodes().map(|node| layout.badge(node)).collect();
-    let radius = heights.radius();
-    let controls = |node| NodeControls::new(&store, node, &props.open_menu);
-    let badges = nodes().map(|node| {
-        let center = layout.badge(node);
-        html! {
-            <g key={node.number()} transform={format!("translate({:.1} {:.1})", center.x, center.y)}>
-                <BadgeTimer {node} {radius} />
-                <Badge {node} {radius} least_font={heights.least} open_menu={props.open_menu.clone()} />
-            </g>
-        }
+    let choices = use_state_eq(Choices::default);
+
+    let set = choices.setter();
+    let chosen = *choices;
+    let choose = Callback::from(move |new| set.set(new));
+    let on_select = choose.reform(move |leader| Choices {
+        leader: Some(leader),
+        ..chosen
     });
+    let on_variables = choose.reform(move |()| Choices {
+        shows_variables: !chosen.shows_variables,
+        ..chosen
+    });
+    let inputs = (use_view(Shown::of), use_named(), chosen, size, kind);
+    let layout = PtrEq(use_memo(inputs, |(shown, named, ..)| {
+        Layout::new(&store.view(), named, chosen, shown.exchange, (size, kind))
+    }));
+    let marked = use_view(table::Marked::of);
+    let heights = &layout.heights;
+    let heads = Vec::from_iter(
+        layout
+            .frame
+            .nodes
+            .iter()
+            .map(|node| (node.node, layout.head(node.node))),
+    );
+    let centers = Vec::from_iter(heads.iter().map(|(_, place)| place.center));
+    let radius = heads.first().map_or(0.0, |(_, place)| place.radius);
     html! {
-        <svg class="logs-view" data-testid="logs-view" width={px(size.width)} height={px(size.height)}
+        <svg class={classes!("logs-view", props.is_usable.then_some("glides"))} data-testid="logs-view" width={px(size.width)} height={px(size.height)}
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} role="group"
             aria-label={texts::logs_view::label()}>
             { hatch() }
-            { table::draw(&layout, &asked_about, &props.on_entry, &props.asking, &on_select, controls) }
+            { table::draw(&layout, &marked, &props.on_entry, &props.asking, &on_select) }
             { network::faults(&layout) }
             // The messages pass beneath the nodes, so that they take no tap that is meant for a node or its menu.
-            <Flights lane={layout.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}
+            <Flights lane={layout.lane()} piece={layout.exchange.map(|shown| shown.packet)}
+                shows_all={props.shows_all} on_point={props.on_point.clone()}
                 open_menu={props.open_menu.clone()} />
-            <g>{ for badges }</g>
+            <g>
+                for (node, place) in heads {
+                    <g key={node.number()}><Head {node} {place} open_menu={&props.open_menu} /><TimerRing {node} {place} /></g>
+                }
+            </g>
+            <g>if let Some(exchange) = layout.exchange { <Piece layout={layout.clone()} {exchange} /> }</g>
+            if props.is_usable { { table::variables_button(&layout, choices.shows_variables, on_variables) } }
             <ClientMarks {centers} {radius} font={heights.least} />
             <>{ majorities::draw(&layout) }</>
             { legend::draw(&layout) }

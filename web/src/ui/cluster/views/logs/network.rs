@@ -1,4 +1,4 @@
-//! The network: the sides of a partition before the badges, and cut links and messages in the lane after them.
+//! The network: the sides of a partition before the heads, and cut links and messages in the lane beside them.
 
 use glassraft_base::NodeId;
 use glassraft_component::component;
@@ -73,7 +73,7 @@ pub(super) fn faults(layout: &Layout) -> Html {
         let top = heights.middle(first);
         let bottom = heights.middle(last);
         let width = heights.small * 1.25;
-        let half = heights.band() / 2.0;
+        let half = heights.card() / 2.0;
         let members: Vec<_> = run.iter().map(NodeId::to_string).collect();
         Some(html! {
             <g class={classes!("side", if voters.is_majority { "yes" } else { "no" })} data-side={members.join(" ")}>
@@ -86,7 +86,7 @@ pub(super) fn faults(layout: &Layout) -> Html {
                 </text>
                 if first > 0 {
                     <path class="cut-line"
-                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, layout.log_left - heights.small)} />
+                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, layout.cards + layout.head_width)} />
                 }
             </g>
         })
@@ -105,13 +105,15 @@ pub(super) fn faults(layout: &Layout) -> Html {
             </g>
         }
     });
-    let arrival = layout.named_message.map(|Packet { from, to, .. }| {
+    // A piece of log has a wire of its own.
+    let is_piece = |packet: &Packet| layout.exchange.is_some_and(|shown| shown.packet == *packet);
+    let arrival = layout.named_message.filter(|packet| !is_piece(packet)).map(|Packet { from, to, .. }| {
         let Point { x, y } = lane.at(from, to, 1.0);
         let head = heights.font * 0.42;
         html! {
             <g class="arrival" data-route={format!("{from} {to}")} stroke-width={px(heights.font * 0.1)}>
                 <path d={lane.path(from, to)} />
-                <path class="tip" d={format!("M{x:.1} {y:.1}l{head:.1} {:.1}v{:.1}z", -head * 0.55, head * 1.1)} />
+                <path class="tip" d={format!("M{x:.1} {y:.1}l-{head:.1} {:.1}v{:.1}z", -head * 0.55, head * 1.1)} />
             </g>
         }
     });
@@ -121,6 +123,8 @@ pub(super) fn faults(layout: &Layout) -> Html {
 #[derive(PartialEq, Properties)]
 pub(super) struct FlightsProps {
     pub(super) lane: Lane,
+    /// The message that is also drawn as a piece of log, whose wire shows its way.
+    pub(super) piece: Option<Packet>,
     pub(super) shows_all: bool,
     pub(super) on_point: Callback<Option<EventId>>,
     pub(super) open_menu: Callback<MenuTarget>,
@@ -143,7 +147,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
                     && !view.setup.system.is_heartbeat(&other.packet)
             })
         };
-        // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
+        // At the pause of a lesson, a cross that stays beside a head would seem to be about that node.
         let lesson = view.throttled.lesson.as_ref();
         let is_at_pause = lesson.is_some_and(|lesson| lesson.arrived && !lesson.left);
         moving(view, clock, shows_all, |loss| {
@@ -174,7 +178,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
         );
         let open_menu = props.open_menu.clone();
-        let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed);
+        let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed) && props.piece != Some(packet);
         html! {
             <g key={sent.0} {class}>
                 if has_way { <path class="way" d={lane.path(from, to)} /> }

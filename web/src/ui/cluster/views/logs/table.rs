@@ -1,14 +1,15 @@
-//! The header and the rows, apart from the badges.
+//! The header and the rows, apart from the heads.
 
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_lessons::visible_data::hidden_keys;
-use glassraft_run::NodeFrame;
+use glassraft_run::{Mishap, NodeFrame};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
+use crate::session::View;
 use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::catalog_controls::Asking;
@@ -16,101 +17,123 @@ use crate::ui::shared::widgets::px;
 use crate::words::{ListedKey, distinct_labels, readable};
 
 use super::super::appearance::{NodeAppearance, is_outdated, role, state_class};
-use super::super::data::{Freshness, ShownValue, more_keys};
-use super::super::node_controls::NodeControls;
+use super::super::data::more_keys;
+use super::super::entry::rect;
+use super::super::geometry::Area;
+use super::super::head::Details;
+use super::super::message_button::on_activation;
 use super::super::text_width::{letters, text_em};
+use super::super::value::Value;
+use super::super::wrapped_text::line;
 use super::fields::Field;
 use super::labels::BOLD;
 use super::layout::{Layout, Placed};
 use super::{cells, spoken_row};
 
 /// The size of the index above a column, as a part of the letters in it.
-const INDEX_EM: f64 = 0.78;
+const INDEX_EM: f64 = 0.92;
 
 /// The maximum length of a key in its tooltip.
 const MAX_TITLE_CHARS: usize = 400;
 
+/// What stands out in the rows.
+#[derive(Clone, PartialEq)]
+pub(super) struct Marked {
+    /// The entries that the open answer outlines.
+    asked_about: Vec<(NodeId, u64)>,
+    /// The nodes that the caption names.
+    named: Vec<NodeId>,
+    mishaps: Vec<Mishap>,
+}
+
+impl Marked {
+    pub(super) fn of(view: &View) -> Self {
+        Self {
+            asked_about: view
+                .why
+                .answer()
+                .map(|answer| answer.entries.clone())
+                .unwrap_or_default(),
+            named: view.named_nodes(),
+            mishaps: view.frame.mishaps().cloned().collect(),
+        }
+    }
+}
+
 pub(super) fn draw(
     layout: &Layout,
-    asked_about: &[(NodeId, u64)],
+    marked: &Marked,
     on_entry: &Callback<EntryId>,
     asking: &Asking,
     on_select: &Callback<NodeId>,
-    controls: impl Fn(NodeId) -> NodeControls,
 ) -> Html {
-    let nodes = || layout.frame.nodes.iter();
-    let at = |node: &NodeFrame| {
-        format!(
-            "translate(0 {:.1})",
-            layout.heights.middle(node.node.index())
-        )
-    };
-    let rows = nodes().map(|node| {
-        let controls = controls(node.node);
-        let fields = layout.fields.iter().map(|placed| {
-            let drawn = field(layout, placed, node, asking);
-            match placed.field {
-                Field::Role(..) | Field::CurrentTerm => as_part_of_node(drawn, &controls),
-                _ => drawn,
-            }
-        });
+    let heights = &layout.heights;
+    let rows = layout.frame.nodes.iter().map(|node| {
+        let id = node.node;
+        let fields = layout.fields.iter().map(|placed| field(layout, placed, node, asking));
+        let mishap = marked.mishaps.iter().find(|own| own.node == id);
+        let class = classes!(
+            "column",
+            state_class(node.state),
+            is_outdated(&layout.frame, node).then_some("outdated"),
+            marked.named.contains(&id).then_some("named")
+        );
         html! {
-            <g key={node.node.number()} transform={at(node)}>
-                <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
+            <g key={id.number()} {class} transform={format!("translate(0 {:.1})", heights.middle(id.index()))}>
+                <rect class="column-body" x={px(layout.cards)} y={px(-heights.card() / 2.0)} height={px(heights.card())}
+                    width={px(heights.size.width - heights.margin - layout.cards)} rx={px(layout.head(id).rounding)} />
+                <g class={classes!("row", state_class(node.state))} data-row={id.number().to_string()}
                     role="img" aria-label={spoken_row::row(layout, node)}>
                     <g>{ for fields }</g>
-                    { cells::draw(layout, node, asked_about, on_entry) }
-                    <>{ note(layout, node).map(|word| as_part_of_node(word, &controls)) }</>
+                    { cells::draw(layout, node, &marked.asked_about, mishap, on_entry) }
+                    <>{ note(layout, node) }</>
                 </g>
                 <>{ selector(layout, node, on_select) }</>
             </g>
         }
     });
-    html! {
-        <>
-            <g>{ for nodes().filter_map(|node| band(layout, node)) }</g>
-            { header(layout) }
-            <>{ modified(layout) }</>
-            <g>{ for rows }</g>
-        </>
-    }
+    html! { <>{ header(layout) }<>{ modified(layout) }</><g>{ for rows }</g></> }
 }
 
-/// Lets a node's role or term take the same clicks as its badge.
-fn as_part_of_node(text: Html, controls: &NodeControls) -> Html {
-    html! { <g class="of-node" onclick={&controls.onclick} oncontextmenu={&controls.oncontextmenu}>{ text }</g> }
-}
-
-/// The colour behind the row of a leader or a candidate.
-fn band(layout: &Layout, node: &NodeFrame) -> Option<Html> {
-    node.role().filter(|role| *role != Role::Follower)?;
+/// The button above the heads that shows the paper's variables, and hides them again.
+pub(super) fn variables_button(layout: &Layout, is_on: bool, on_toggle: Callback<()>) -> Html {
     let heights = &layout.heights;
-    let outdated = is_outdated(&layout.frame, node).then_some("outdated");
-    let x = layout.badges;
-    let height = heights.band();
-    Some(html! {
-        <rect class={classes!("band", state_class(node.state), outdated)} x={px(x)}
-            y={px(heights.middle(node.node.index()) - height / 2.0)}
-            width={px(heights.size.width - heights.margin - x)} height={px(height)} rx={px(height * 0.19)} />
-    })
+    let name = texts::logs_view::variables();
+    let room = layout.cards + layout.head_width - heights.margin;
+    let font =
+        (room / (text_em(name) + 0.6)).clamp(heights.least, heights.small.max(heights.least));
+    let height = (heights.small * 1.45).min(heights.top);
+    let width = ((text_em(name) + 0.6) * font).min(room);
+    let area = Area {
+        x: layout.cards.min(heights.margin + room - width),
+        y: heights.top - height,
+        width,
+        height,
+    };
+    html! {
+        <g class="variables-button" role="button" tabindex="0" aria-pressed={is_on.to_string()} data-testid="variables"
+            onclick={on_toggle.reform(|_: MouseEvent| ())} onkeydown={on_activation(on_toggle)}>
+            { rect("button-body", area) }{ line("button-name", name, (area.middle().x, area.middle().y), font, area.width) }
+        </g>
+    }
 }
 
 fn header(layout: &Layout) -> Html {
     let heights = &layout.heights;
     let upper = px(heights.header_line(true));
     let lower = px(heights.header_line(false));
-    let font = (heights.small * 1.07)
+    let font = heights
+        .small
         .min(layout.log_font * INDEX_EM)
         .max(heights.least);
     let indexes = layout.columns.iter().map(|column| {
         let (left, width) = layout.span(column);
         let compared = &layout.focus.compared;
         let is_lit = !column.is_fold() && compared.iter().any(|(_, index)| column.has(*index));
-        let top = heights.top - heights.small * 1.55;
+
         html! {
             <g key={column.first} class={classes!("index", is_lit.then_some("lit"))} data-first={column.first.to_string()}
                 data-last={column.last.to_string()} data-left={px(left)} data-right={px(left + width)}>
-                if is_lit { <rect x={px(left)} y={px(top)} width={px(width)} height={px(heights.bottom - top)} rx="8" /> }
                 <text x={px(left + width / 2.0)} y={lower.clone()} dy="0.36em" font-size={px(font)}>
                     if column.is_fold() { { "…" } } else { { column.first } }
                 </text>
@@ -239,61 +262,32 @@ fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) ->
     };
     let (key, of_key) = match field {
         Field::Selector | Field::HiddenKeys => return html! { <g /> },
-        Field::Role(..) => {
-            return html! {
-                <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&layout.heights))}>
-                    { field.text(node) }
-                </text>
-            };
-        }
-        Field::NextIndex(peers) | Field::MatchIndex(peers)
-            if peers[node.node.index()].is_some() =>
-        {
-            let size = field.font(&layout.heights) * 0.55;
-            let x = left + width / 2.0 - size * (0.75 + 0.9 * text_em(&field.text(node)));
-            let mark = if matches!(field, Field::NextIndex(_)) {
-                cells::triangle
-            } else {
-                cells::dot
-            };
-            return html! {
-                <g class="believed" transform={format!("translate({:.1} 0)", size * 0.6)}>{ mark(x, -size / 2.0, size) }{ text }</g>
-            };
+        Field::NextIndex(_) | Field::MatchIndex(_) => {
+            return html! { <g class="believed">{ text }</g> };
         }
         Field::Catalog(key, of_key) => (Some(&key[..]), of_key),
         _ => return text,
     };
-    let ShownValue {
-        is_absent,
-        freshness,
-        ..
-    } = &of_key.values[node.node.index()];
-    let class = classes!(
-        "stored",
-        is_absent.then_some("absent"),
-        (*freshness == Freshness::Old).then_some("old"),
-        (*freshness == Freshness::New).then_some("new"),
-        "askable",
-        asking.is_chosen(node.node, key).then_some("asked"),
-    );
-    let height = layout.heights.cell() * 0.94;
-    let inset = layout.heights.font * 0.14;
-    let onclick = asking.onclick(node.node, key);
+    let heights = &layout.heights;
+    let inset = heights.font * 0.2;
+    let height = heights.cell();
     html! {
-        <g {class} {onclick} data-testid={format!("catalog-{}", node.node.number())}>
-            <rect x={px(left + inset)} y={px(-height / 2.0)} width={px(width - 2.0 * inset)} height={px(height)} rx={px(height * 0.16)} />
-            { text }
+        <g class={classes!("askable", asking.is_chosen(node.node, key).then_some("asked"))} onclick={asking.onclick(node.node, key)}
+            data-testid={format!("catalog-{}", node.node.number())} data-field="catalog"
+            transform={format!("translate({:.1} {:.1})", left + inset, -height / 2.0)}>
+            <path class="card-line" d={format!("M{:.1} {:.1}v{:.1}", -inset, (height - heights.card()) / 2.0 + 1.0, heights.card() - 2.0)} />
+            <Value value={of_key.values[node.node.index()].clone()} font={field.font(heights)} width={width - 2.0 * inset} {height}
+                tag_font={heights.least} mark={None} below_entry={None} is_pointed=false />
         </g>
     }
 }
 
-/// The state of a node in a word after its log, unless it is a usual one, has a field, or has no room.
+/// The state of a node in a word after its log, unless it is a usual one, its head names it, or it has no room.
 fn note(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     let look = NodeAppearance::of(&layout.frame, node);
     let is_usual =
         matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated;
-    let mut fields = layout.fields.iter();
-    if is_usual || fields.any(|placed| matches!(placed.field, Field::Role(..))) {
+    if is_usual || layout.head(node.node).details == Details::Beside {
         return None;
     }
     let word = role(&look, layout.voice, layout.system);
@@ -327,13 +321,7 @@ fn selector(layout: &Layout, node: &NodeFrame, on_select: &Callback<NodeId>) -> 
     let is_selected = layout.focus.leader == Some(leader);
     let select = on_select.reform(move |()| leader);
     let onclick = select.reform(|_: MouseEvent| ());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            select.emit(());
-        }
-    });
+    let onkeydown = on_activation(select);
     let x = placed.left + placed.width / 2.0;
     let radius = placed.width * 0.42;
     let label = texts::logs_view::select(leader).text();

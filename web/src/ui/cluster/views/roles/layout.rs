@@ -6,7 +6,8 @@ use glassraft_explanation::roles::{DiagramRole, Reason, Transition};
 
 use crate::browser::Size;
 use crate::texts::roles;
-use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::head::{Corners, HeadPlace};
 use crate::ui::cluster::views::wrapped_text::{LEADING, widest, wrap};
 use crate::words::roles::reason;
 
@@ -16,6 +17,9 @@ const LANE_EM: f64 = 0.9;
 
 /// The lowest and the highest box, in em.
 const BOX_EM: (f64, f64) = (5.5, 15.0);
+
+/// The largest width and height of a head, in em.
+const HEAD_EM: (f64, f64) = (9.0, 3.2);
 
 /// The box of a station.
 #[derive(Clone, Copy, PartialEq)]
@@ -293,34 +297,43 @@ impl Diagram {
         }
     }
 
-    /// The middle and the size of the cell for one of `count` tokens in a box.
-    pub(super) fn cell(&self, station: DiagramRole, number: usize, count: usize) -> (Point, Size) {
+    /// The place of the head of one of `count` nodes in a box.
+    pub(super) fn head(
+        &self,
+        station: DiagramRole,
+        number: usize,
+        count: usize,
+        least: f64,
+    ) -> HeadPlace {
         let place = self.place(station);
         let title = 1.8 * self.font;
-        let size = |columns: usize| Size {
-            width: (place.width - 4.0) / columns as f64,
-            height: (self.height - title - 4.0) / count.div_ceil(columns) as f64,
+        let gap = 0.25 * self.font;
+        let in_columns = |columns: usize| {
+            let width = (place.width - gap) / columns as f64;
+            let height = ((self.height - title - gap) / count.div_ceil(columns) as f64)
+                .min(HEAD_EM.1 * self.font);
+            let middle = Point::new(
+                place.x + gap / 2.0 + width * ((number % columns) as f64 + 0.5),
+                self.top + title + height * ((number / columns) as f64 + 0.5),
+            );
+            let area = Area::around(
+                middle,
+                (width - gap).min(HEAD_EM.0 * self.font),
+                (height - gap).max(1.0),
+            );
+            HeadPlace::filling(area, Corners::All, (self.font, least), true)
         };
-        let radius = |columns: &usize| token_radius(size(*columns), self.font);
-        let columns = (1..=count)
-            .max_by(|one, other| radius(one).total_cmp(&radius(other)))
-            .unwrap_or(1);
-        let cell = size(columns);
-        (
-            Point::new(
-                place.x + 2.0 + cell.width * ((number % columns) as f64 + 0.5),
-                self.top + title + cell.height * ((number / columns) as f64 + 0.5),
-            ),
-            cell,
-        )
+        let by_detail = |one: &HeadPlace, other: &HeadPlace| {
+            one.details
+                .cmp(&other.details)
+                .then(one.radius.total_cmp(&other.radius))
+        };
+        (2..=count)
+            .map(in_columns)
+            .fold(in_columns(1), |best, other| {
+                std::cmp::max_by(other, best, by_detail)
+            })
     }
-}
-
-/// The radius of a token that has room in a cell for its timer or crown, and for its term below it.
-pub(super) fn token_radius(cell: Size, font: f64) -> f64 {
-    (cell.width / 2.7)
-        .min((cell.height - LEADING * font) / 2.8)
-        .min((1.5 * font).max(20.0))
 }
 
 fn course([from, to]: [f64; 2], edge: f64, y: f64) -> [Point; 4] {

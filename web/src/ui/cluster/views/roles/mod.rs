@@ -89,10 +89,20 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
     );
     let tokens = standing.iter().map(|&(node, at)| {
         let beside = || standing.iter().filter(|(_, other)| *other == at);
-        let cell = diagram.cell(at, beside().take_while(|(other, _)| *other != node).count(), beside().count());
-        let taken = last(node).and_then(|it| diagram.arrows.iter().find(|drawn| drawn.ends == (it.from, it.to)));
+        let place = diagram.head(
+            at,
+            beside().take_while(|(other, _)| *other != node).count(),
+            beside().count(),
+            least,
+        );
+        let taken = last(node).and_then(|it| {
+            diagram
+                .arrows
+                .iter()
+                .find(|drawn| drawn.ends == (it.from, it.to))
+        });
         html! {
-            <Token key={node.number()} {node} {cell} fonts={(diagram.font, least)} event={last(node).map(|it| it.event)}
+            <Token key={node.number()} {node} {place} event={last(node).map(|it| it.event)}
                 way={taken.map(|drawn| drawn.points)} open_menu={props.open_menu.clone()} />
         }
     });

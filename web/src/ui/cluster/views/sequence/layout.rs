@@ -4,6 +4,8 @@ use glassraft_explanation::sequence::Party;
 
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
+use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::head::{Corners, Extent, HeadPlace};
 
 /// More clients of the workload than this share one lane.
 const MAX_WORKER_LANES: usize = 3;
@@ -11,14 +13,20 @@ const MAX_WORKER_LANES: usize = 3;
 /// The clients of the workload also share one lane if lanes would be closer than this, in em.
 const CROWDED_EM: f64 = 2.6;
 
-/// A lane's name stands inside its badge if the badge has this radius, in em, and beside it otherwise.
-const BADGE_EM: f64 = 0.85;
+/// The height of a head at most, and the least that leaves room for a value below it, in em.
+const HEAD_EM: f64 = 3.2;
+const HEAD_WITH_VALUE_EM: f64 = 2.5;
 
-/// The height of the value below a badge.
-pub(super) const VALUE_EM: f64 = 1.5;
+/// The space to the left of the heads, in em.
+const MARGIN_EM: f64 = 0.4;
 
-/// The widths of a role and of a value, in the smallest letters.
-const ROLE_WIDTH: f64 = 8.0;
+/// From this width on, in em, the heads name their roles and terms.
+const WIDE_HEADS_EM: f64 = 44.0;
+
+/// The height of the value below a head.
+const VALUE_EM: f64 = 1.5;
+
+/// The width of a value, in the smallest letters.
 const VALUE_WIDTH: f64 = 5.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,14 +46,12 @@ pub(super) struct Layout {
     /// The lower end of the bands. The legend is below.
     pub(super) bottom: f64,
     pub(super) legend_rows: usize,
-    pub(super) radius: f64,
-    /// Whether there is room for a value below each badge.
+    head_height: f64,
+    /// Whether there is room for a value below each head.
     pub(super) has_values: bool,
-    /// The width of the column on the right for values that have no room below their badges; 0 if there is none.
+    /// The width of the column on the right for values that have no room below their heads; 0 if there is none.
     pub(super) values: f64,
-    /// The width of the first column, in which a projector names the roles; 0 if there is none.
-    pub(super) roles: f64,
-    /// Where the column with the badges ends.
+    /// Where the column with the heads ends.
     pub(super) names: f64,
     /// Where the lanes begin.
     pub(super) left: f64,
@@ -77,41 +83,40 @@ impl Layout {
         }
         let pitch = room(lanes.len()).min(em * 8.0);
         let spare = (room(lanes.len()) - pitch) * (lanes.len() as f64 - 0.5);
-        // A leader's badge with its crown is two and a half times as high as its radius.
-        let above_value = (pitch - VALUE_EM * em) / 2.5;
-        let has_values = above_value >= BADGE_EM * em;
-        let radius = if has_values {
-            above_value
+        let has_values = pitch - VALUE_EM * em >= HEAD_WITH_VALUE_EM * em;
+        let head_height = if has_values {
+            pitch - VALUE_EM * em
         } else {
-            pitch * 0.37
-        };
+            pitch * 0.9
+        }
+        .min(HEAD_EM * em);
         let has_column = !has_values && pitch > em && lanes.contains(&Party::User);
-        let has_roles = kind == DisplayKind::Projected && size.width >= NARROW_PX;
-        let roles = if has_roles {
-            ROLE_WIDTH * legible.max(em * 0.7)
+        let extent = if size.width >= WIDE_HEADS_EM * em {
+            Extent::Texts
         } else {
-            0.0
+            Extent::Button
         };
-        let names = roles + em * 4.0;
+        let names = (MARGIN_EM * em
+            + HeadPlace::width(head_height, (em, legible.min(pitch)), extent))
+        .max(em * 4.0);
         Self {
             size,
             em,
             least: legible.min(pitch),
-            roles,
             lanes,
             shares_lane,
             pitch,
             first_lane: top + spare / 2.0,
             bottom,
             legend_rows,
-            radius: radius.min(em * 1.4),
+            head_height,
             has_values,
             values: if has_column {
                 (em * 3.8).max(VALUE_WIDTH * legible)
             } else {
                 0.0
             },
-            names: names + em * 0.4,
+            names,
             left: names + em * 2.2,
         }
     }
@@ -125,9 +130,24 @@ impl Layout {
         Some(self.first_lane + place as f64 * self.pitch)
     }
 
-    /// The middle of the column with the badges.
-    pub(super) fn badges(&self) -> f64 {
-        self.roles + (self.names - self.roles) * 0.56
+    /// The middle of the column with the heads.
+    pub(super) fn heads(&self) -> f64 {
+        self.names.midpoint(MARGIN_EM * self.em)
+    }
+
+    /// The head at the beginning of the lane at this height.
+    pub(super) fn head(&self, y: f64) -> HeadPlace {
+        let area = Area::around(
+            Point::new(self.heads(), y),
+            self.names - MARGIN_EM * self.em,
+            self.head_height,
+        );
+        HeadPlace::filling(area, Corners::All, (self.em, self.least), false)
+    }
+
+    /// The distance from a lane to the value below its head.
+    pub(super) fn below_head(&self) -> f64 {
+        (self.head_height + VALUE_EM * self.em) / 2.0
     }
 
     /// The size of letters that should be this part of the usual ones.
@@ -153,10 +173,6 @@ impl Layout {
     /// Whether the values of the nodes have a place.
     pub(super) fn shows_values(&self) -> bool {
         self.has_values || self.values > 0.0
-    }
-
-    pub(super) fn has_names_in_badges(&self) -> bool {
-        self.radius >= BADGE_EM * self.em
     }
 
     /// The upper end of the bands.

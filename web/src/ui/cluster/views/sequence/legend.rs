@@ -67,7 +67,7 @@ impl Sample {
 pub(super) fn Legend(LayerProps { drawing, layout }: &LayerProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system));
     let font = layout.font(LETTERS);
-    // The key of the values stands below the badges.
+    // The key of the values stands below the heads.
     let start = if layout.has_values {
         layout.left + layout.em * 0.2
     } else {

@@ -5,11 +5,11 @@
 //! the arrows under way and the ends of the lanes are drawn again.
 
 mod arrows;
-mod badges;
 mod camera;
 mod controls;
 mod drawing;
 mod figures;
+mod heads;
 mod in_flight;
 mod lab_trace;
 mod label_placement;

@@ -21,10 +21,10 @@ use crate::ui::shared::widgets::{PtrEq, px};
 use crate::words::KnownKeys;
 
 use super::arrows::Usable;
-use super::badges::Badges;
 use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
+use super::heads::Heads;
 use super::in_flight::flying;
 use super::layout::Layout;
 use super::legend::Legend;
@@ -170,7 +170,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
             data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
             onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>
             { hatch() }
-            <Badges layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} open_menu={&props.open_menu} />
+            <Heads layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} open_menu={&props.open_menu} />
             <svg x={px(layout.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
             <Legend drawing={drawing.clone()} layout={Rc::clone(&layout)} />
             if chart.axis.last_of(end.events).is_none() {

@@ -9,8 +9,9 @@ use glassraft_lessons::sides::Sides;
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::head::{Corners, Details, HeadPlace, MIN_MENU_BUTTON_PX};
 
-use super::measures::{Details, MIN_MENU_BUTTON_PX, Measures, SHAPE_WIDTH_RADII};
+use super::measures::{Measures, SHAPE_WIDTH_RADII, corner};
 
 /// The rows that a log keeps when it gives rows to catalogs that have more keys than room.
 const MIN_SHARED_LOG_ROWS: usize = 4;
@@ -261,6 +262,27 @@ impl Layout {
             y: self.row_of(node)?.card,
             width: column.width,
             height: self.measures.head() + self.measures.foot(),
+        })
+    }
+
+    pub(super) fn head_place(&self, node: usize) -> Option<HeadPlace> {
+        let measures = &self.measures;
+        let area = self.head(node)?;
+        Some(HeadPlace {
+            area,
+            corners: Corners::Upper,
+            rounding: corner(area.width),
+            center: self.center(node)?,
+            radius: measures.radius,
+            details: measures.details,
+            font: if measures.details == Details::Beside {
+                measures.second
+            } else {
+                measures.detail
+            },
+            least: measures.least,
+            lines_below: [0.5, 1.5].map(|lines| measures.below(lines)),
+            menu_button: self.menu_button(node),
         })
     }
 

@@ -10,7 +10,7 @@ use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::text_width::{bold_em, halves};
 use crate::ui::shared::widgets::px;
 
-use super::log::sliding_copy;
+use super::entry::sliding_copy;
 
 /// The space before a value and after its mark.
 const PADDING_PX: f64 = 6.0;

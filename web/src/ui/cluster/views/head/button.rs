@@ -1,6 +1,4 @@
-//! A node. A click on the head of its card crashes or restarts it.
-
-use std::rc::Rc;
+//! A head as a control. A click crashes or restarts its node, except on the button that opens the node's menu.
 
 use glassraft_base::{NodeId, Role};
 use glassraft_component::component;
@@ -16,28 +14,34 @@ use crate::ui::cluster::views::lesson_focus::{Named, use_named};
 use crate::ui::cluster::views::node_controls::NodeControls;
 use crate::words;
 
-use super::card_head::CardHead;
-use super::layout::Layout;
-use super::node_label::NodeLabel;
+use super::label::NodeLabel;
+use super::parts::CardHead;
+use super::place::HeadPlace;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct NodeProps {
-    pub(super) node: NodeId,
-    pub(super) layout: Rc<Layout>,
+pub(crate) struct HeadProps {
+    pub(crate) node: NodeId,
+    pub(crate) place: HeadPlace,
+    /// Which nodes are on its side of a partition, for screen readers.
+    #[prop_or_default]
+    pub(crate) side: Option<String>,
     /// What the node's disk has kept and what its catalog says, for screen readers.
-    pub(super) catalog: String,
-    pub(super) open_menu: Callback<MenuTarget>,
+    #[prop_or_default]
+    pub(crate) catalog: String,
+    pub(crate) open_menu: Callback<MenuTarget>,
 }
 
 #[component]
-pub(super) fn Node(props: &NodeProps) -> Html {
-    let NodeProps {
-        node: id,
-        layout,
+pub(crate) fn Head(props: &HeadProps) -> Html {
+    let HeadProps {
+        place,
+        side,
         catalog,
         open_menu,
+        ..
     } = props;
-    let id = *id;
+    let id = props.node;
+    let center = place.center;
     let (look, voice, system) =
         use_view(move |view| (appearance(view, id), view.voice, view.setup.system));
     let unknown_role = use_view(move |view| unknown_role(view, id));
@@ -45,21 +49,15 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let crash = use_view(move |view| recent_crash(view, id));
     let store = use_store();
     let named = use_named();
-    let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
+    let Some(look) = look else {
         return html! { <g /> };
     };
     let (role, term) = match unknown_role {
         Some(reason) => (Some(reason.to_owned()), None),
         None => introduced(role_and_term(&look, voice, system), &look, &named),
     };
-    let label = NodeLabel::new(&look, role, term, layout);
-    let mut said = description(
-        &look,
-        voice,
-        system,
-        &label,
-        (cut_off_with(layout, id), catalog),
-    );
+    let label = NodeLabel::new(&look, role, term, place);
+    let mut said = description(&look, voice, system, &label, (side.clone(), catalog));
     if toggles {
         said.extend(words::views::click_hint(look.state).map(str::to_owned));
     }
@@ -77,7 +75,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         look: &look,
         shape,
         label: &label,
-        layout,
+        place,
         crash,
     };
     html! {
@@ -165,17 +163,6 @@ fn unknown_role(view: &View, id: NodeId) -> Option<&'static str> {
     let silent = member.filter(|known| known.status.is_none())?;
     let is_leader = view.frame.node(id)?.role().is_some();
     (!is_leader).then(|| words::real_cluster::unknown_role(silent))
-}
-
-/// Says which nodes are on this node's side of a partition; `None` if it is on no side.
-fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
-    let side = |of: NodeId| layout.columns.get(of.index())?.side;
-    let own = side(node)?;
-    let all = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0));
-    let others: Vec<NodeId> = all
-        .filter(|other| *other != node && side(*other) == Some(own))
-        .collect();
-    Some(words::views::cut_off_with(&others))
 }
 
 /// Describes a node for screen readers, starting with its visible text.

@@ -1,4 +1,4 @@
-//! The texts in the head of a card: the node's name in its shape, and its role and term beside or below that.
+//! The texts in a head: the node's name in its shape, and its role and term beside or below that.
 
 use yew::prelude::*;
 
@@ -7,8 +7,9 @@ use crate::ui::cluster::views::appearance::{NodeAppearance, term_class};
 use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::px;
 
-use super::layout::Layout;
-use super::measures::{Details, Measures};
+use crate::words::views::short_term;
+
+use super::place::{Details, HeadPlace};
 
 /// The font size of a name, and the largest of a role, in radii of the node.
 const NAME_RADII: f64 = 0.7;
@@ -51,7 +52,7 @@ struct Line {
     place: Place,
 }
 
-pub(super) struct NodeLabel {
+pub(crate) struct NodeLabel {
     name: String,
     role: Option<Line>,
     term: Option<Line>,
@@ -59,13 +60,16 @@ pub(super) struct NodeLabel {
 
 impl NodeLabel {
     /// Lays out the texts of a node. A role or a term that is too wide for its card is left out.
-    pub(super) fn new(
+    pub(crate) fn new(
         look: &NodeAppearance,
         role: Option<String>,
         term: Option<String>,
-        layout: &Layout,
+        head: &HeadPlace,
     ) -> Self {
-        let [first, second] = places(look, layout, role.is_some() && term.is_some());
+        let [first, second] = places(
+            head,
+            role.is_some() && term.is_some() && head.details != Details::OneLineBeside,
+        );
         let fitting = |text: Option<String>, place: Place| {
             let fits = |own: &String| text_em(own) * place.least * MIN_CONDENSED <= place.room;
             text.filter(fits).map(|text| Line { text, place })
@@ -75,9 +79,15 @@ impl NodeLabel {
             || look.state.is_down()
             || matches!(look.state, DisplayState::Waiting | DisplayState::Outside)
                 && look.term == 0;
-        let (role, term) = match layout.measures.details {
+        let (role, term) = match head.details {
             Details::Neither => (None, None),
-            Details::OneLineBelow if prefers_role => (fitting(role, first), None),
+            Details::OneLineBelow | Details::OneLineBeside if prefers_role => {
+                (fitting(role, first), None)
+            }
+            Details::OneLineBeside => {
+                let short = term.is_some().then(|| short_term(look.term));
+                (None, fitting(term, first).or_else(|| fitting(short, first)))
+            }
             Details::OneLineBelow => (None, fitting(term, first)),
             Details::Beside | Details::TwoLinesBelow => {
                 let term = fitting(term, second);
@@ -97,26 +107,26 @@ impl NodeLabel {
         }
     }
 
-    pub(super) fn texts(&self) -> Vec<&str> {
+    pub(crate) fn texts(&self) -> Vec<&str> {
         let lines = self.role.iter().chain(&self.term);
         let details = lines.map(|line| line.text.as_str());
         [self.name.as_str()].into_iter().chain(details).collect()
     }
 
     /// Draws the name within the node's shape.
-    pub(super) fn name(&self, has_crown: bool, measures: &Measures) -> Html {
-        let radius = measures.radius;
+    pub(crate) fn name(&self, has_crown: bool, head: &HeadPlace) -> Html {
+        let radius = head.radius;
         let font = (NAME_RADII * radius).min(1.6 * radius / bold_em(&self.name));
         let y = if has_crown {
             BELOW_CROWN_RADII * radius
         } else {
             0.0
         };
-        html! { <text class="name" font-size={px(font.max(measures.least))} y={px(y)} dy="0.36em">{ &self.name }</text> }
+        html! { <text class="name" font-size={px(font.max(head.least))} y={px(y)} dy="0.36em">{ &self.name }</text> }
     }
 
     /// Draws the role and the term.
-    pub(super) fn details(&self, look: &NodeAppearance) -> Html {
+    pub(crate) fn details(&self, look: &NodeAppearance) -> Html {
         let term_classes = classes!(
             "detail",
             "of-term",
@@ -132,27 +142,29 @@ impl NodeLabel {
 }
 
 /// The places of the role and of the term. Beside a node, a single line stands in the middle.
-fn places(look: &NodeAppearance, layout: &Layout, has_both: bool) -> [Place; 2] {
-    let measures = &layout.measures;
-    let Measures { radius, least, .. } = *measures;
-    let index = look.node.index();
-    let head = layout.head(index).unwrap_or_default();
-    let center = layout.center(index).unwrap_or_default();
-    if measures.details != Details::Beside {
-        return [0.5, 1.5].map(|lines| Place {
-            x: head.middle().x - center.x,
-            y: measures.below(lines),
-            font: measures.detail,
+fn places(head: &HeadPlace, has_both: bool) -> [Place; 2] {
+    let HeadPlace {
+        area,
+        center,
+        radius,
+        least,
+        ..
+    } = *head;
+    if !head.details.is_beside() {
+        return head.lines_below.map(|y| Place {
+            x: area.middle().x - center.x,
+            y,
+            font: head.font,
             least,
-            room: head.width - MARGIN_PX / 2.0,
+            room: area.width - MARGIN_PX / 2.0,
         });
     }
     let x = BESIDE_RADII * radius;
-    let room = head.right() - center.x - x - MARGIN_PX;
-    let room_before_button = layout
-        .menu_button(index)
+    let room = area.right() - center.x - x - MARGIN_PX;
+    let room_before_button = head
+        .menu_button
         .map_or(room, |button| button.x + BUTTON_OVERLAP_PX - center.x - x);
-    let font = measures.second.min(MAX_ROLE_RADII * radius).max(least);
+    let font = head.font.min(MAX_ROLE_RADII * radius).max(least);
     let offset = if has_both { HALF_LEADING * font } else { 0.0 };
     let role = Place {
         x,

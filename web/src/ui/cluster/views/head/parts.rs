@@ -1,5 +1,4 @@
-//! The head of a node's card, which its role fills. A click anywhere on it crashes or restarts the node, except on the button that opens
-//! the node's menu.
+//! Draws the parts of a head, which its node's role fills.
 
 use glassraft_base::{NodeId, Role};
 use glassraft_world::EventId;
@@ -13,9 +12,8 @@ use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::node_and_message_shapes::{Crown, crowned_shape};
 use crate::ui::shared::widgets::{drawn_icon, px};
 
-use super::layout::Layout;
-use super::measures::{Details, corner};
-use super::node_label::NodeLabel;
+use super::label::NodeLabel;
+use super::place::{Corners, HeadPlace};
 
 /// The space between the outline of the menu's button and the edge of the area that takes its clicks.
 const BUTTON_INSET_PX: f64 = 3.0;
@@ -27,64 +25,80 @@ const DOTS_SHARE: f64 = 0.58;
 const DIAMOND_SHARE: f64 = 0.91;
 
 /// The parts of a head, each drawn around the centre of its node.
-pub(super) struct CardHead<'a> {
-    pub(super) look: &'a NodeAppearance,
+pub(crate) struct CardHead<'a> {
+    pub(crate) look: &'a NodeAppearance,
     /// The state whose shape the node has, which a lesson may keep from showing its role.
-    pub(super) shape: DisplayState,
-    pub(super) label: &'a NodeLabel,
-    pub(super) layout: &'a Layout,
+    pub(crate) shape: DisplayState,
+    pub(crate) label: &'a NodeLabel,
+    pub(crate) place: &'a HeadPlace,
     /// The event in which the node has just crashed.
-    pub(super) crash: Option<EventId>,
+    pub(crate) crash: Option<EventId>,
 }
 
 impl CardHead<'_> {
     /// The classes of the group that contains all parts.
-    pub(super) fn classes(&self) -> Classes {
+    pub(crate) fn classes(&self) -> Classes {
         classes!(
             "card-head",
             self.shape.name(),
             self.look.outdated.then_some("outdated"),
-            (self.layout.measures.details == Details::Beside).then_some("wide")
+            self.place.details.is_beside().then_some("wide")
         )
     }
 
     /// The node's shape with its name.
-    pub(super) fn node(&self) -> Html {
-        let measures = &self.layout.measures;
+    pub(crate) fn node(&self) -> Html {
         let has_crown = matches!(
             self.shape,
             DisplayState::Up(Role::Leader) | DisplayState::Paused(Role::Leader)
         );
         let radius = match self.shape {
             DisplayState::Up(Role::Candidate | Role::PreCandidate) => {
-                DIAMOND_SHARE * measures.radius
+                DIAMOND_SHARE * self.place.radius
             }
-            _ => measures.radius,
+            _ => self.place.radius,
         };
-        html! { <>{ crowned_shape(self.shape, radius, Crown::Inside) }{ self.label.name(has_crown, measures) }</> }
+        html! { <>{ crowned_shape(self.shape, radius, Crown::Inside) }{ self.label.name(has_crown, self.place) }</> }
     }
 
     /// The role and the term. Screen readers get them from the node.
-    pub(super) fn texts(&self) -> Html {
+    pub(crate) fn texts(&self) -> Html {
         self.label.details(self.look)
     }
 
     /// What lies behind the node, in the colour of its role.
-    pub(super) fn background(&self) -> Option<Html> {
-        let area = self.around_node(self.layout.head(self.look.node.index())?)?;
-        Some(html! {
+    pub(crate) fn background(&self) -> Html {
+        let area = self.around_node(self.place.area);
+        let d = AttrValue::from(outline(area, self.place));
+        let line = match self.place.corners {
+            Corners::Upper => Some(format!(
+                "M{} {}h{}",
+                px(area.x),
+                px(area.bottom()),
+                px(area.width)
+            )),
+            Corners::Left => Some(format!(
+                "M{} {}v{}",
+                px(area.right()),
+                px(area.y),
+                px(area.height)
+            )),
+            Corners::All => None,
+        };
+        html! {
             <g aria-hidden="true">
-                <path class="head-fill" d={outline(area)} />
-                if let Some(crash) = self.crash { <path class="draining" data-movement={crash.0.to_string()} d={outline(area)} /> }
-                <path class="card-line" d={format!("M{} {}h{}", px(area.x), px(area.bottom()), px(area.width))} />
+                if line.is_none() { <path class="head-card" d={&d} /> }
+                <path class="head-fill" d={&d} />
+                if let Some(crash) = self.crash { <path class="draining" data-movement={crash.0.to_string()} d={&d} /> }
+                if line.is_some() { <path class="card-line" d={line} /> }
             </g>
-        })
+        }
     }
 
     /// The button that opens the menu. Keyboard users open it from the node itself.
-    pub(super) fn menu_button(&self, onclick: Callback<MouseEvent>) -> Option<Html> {
+    pub(crate) fn menu_button(&self, onclick: Callback<MouseEvent>) -> Option<Html> {
         let id = self.look.node;
-        let area = self.around_node(self.layout.menu_button(id.index())?)?;
+        let area = self.around_node(self.place.menu_button?);
         let middle = area.middle();
         let side = area.width.min(area.height);
         let body = Area::around(
@@ -102,33 +116,46 @@ impl CardHead<'_> {
     }
 
     /// An area of the view, measured from the centre of the node.
-    fn around_node(&self, area: Area) -> Option<Area> {
-        let center = self.layout.center(self.look.node.index())?;
-        Some(Area {
+    fn around_node(&self, area: Area) -> Area {
+        let center = self.place.center;
+        Area {
             x: area.x - center.x,
             y: area.y - center.y,
             ..area
-        })
+        }
     }
 }
 
 /// The node whose head contains an element.
-pub(super) fn node_of_head(element: &Element) -> Option<NodeId> {
+pub(crate) fn node_of_head(element: &Element) -> Option<NodeId> {
     let head = element.closest("[data-head]").ok()??;
     NodeId::new(head.get_attribute("data-head")?.parse().ok()?)
 }
 
-/// A rectangle whose upper corners are as round as those of its card.
-fn outline(area: Area) -> String {
-    let radius = corner(area.width).min(area.width / 2.0);
-    let side = area.height - radius;
-    let top = area.width - 2.0 * radius;
-    let arc = format!("a{radius:.1} {radius:.1} 0 0 1 {radius:.1}");
+/// A rectangle whose outer corners are as round as those of its card.
+fn outline(area: Area, place: &HeadPlace) -> String {
+    let round = place.rounding.min(area.width / 2.0);
+    // The radii go clockwise from the upper left.
+    let [a, b, c, d] = match place.corners {
+        Corners::Upper => [round, round, 0.0, 0.0],
+        Corners::Left => [round, 0.0, 0.0, round],
+        Corners::All => [round; 4],
+    };
+    let arc = |radius: f64, x: f64, y: f64| format!("A{radius:.1} {radius:.1} 0 0 1 {x:.1} {y:.1}");
+    let Area {
+        x: left, y: top, ..
+    } = area;
+    let right = area.right();
+    let bottom = area.bottom();
     format!(
-        "M{:.1} {:.1}v{:.1}{arc} {:.1}h{top:.1}{arc} {radius:.1}v{side:.1}z",
-        area.x,
-        area.bottom(),
-        -side,
-        -radius
+        "M{left:.1} {:.1}{}H{:.1}{}V{:.1}{}H{:.1}{}z",
+        top + a,
+        arc(a, left + a, top),
+        right - b,
+        arc(b, right, top + b),
+        bottom - c,
+        arc(c, right - c, bottom),
+        left + d,
+        arc(d, left, bottom - d)
     )
 }

@@ -64,7 +64,7 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
 
         // The Logs view has all entries, and spells out only those of the user.
         page.click("picture-logs")?;
-        let entries = count("[data-row=\"1\"] .cell:not(.no-op) .written");
+        let entries = count("[data-row=\"1\"] .cell:not(.no-op) .after-term");
         page.wait_for("the entries of the user", &format!("{entries} === 2"))?;
 
         page.click("picture-cluster")?;

@@ -74,10 +74,10 @@ fn a_write_travels_as_a_piece_of_log_and_the_variables_appear_on_request() -> Re
         page.click("step-write")?;
         page.click("step")?;
         page.wait_for_text("piece", "after t1t1dune")?;
-        page.wait_for_text("check", "=")?;
+        page.wait_for_text("log-check", "=")?;
         let votes = rows_with("[data-field=\"votedFor\"]", "");
         ensure!(page.session().eval(&votes)? == "" && page.count("message-card")? == 0);
-        page.click("variables")?;
+        page.click("logs-variables")?;
         page.wait_for("the votes", &format!("{votes} === '12345'"))?;
         page.wait_for_text("message-card", "prevLogIndex")?;
         page.check_accessibility()

@@ -131,8 +131,15 @@ fn the_word_leader_crashes_the_leader_and_so_does_the_rest_of_its_head() -> Resu
 #[test]
 fn each_view_crashes_a_node_by_its_words_and_selects_it_by_its_dots_or_a_right_click() -> Result<()>
 {
-    let parts = ["[data-head='1'] .of-role", "[data-head='1'] .of-term"];
-    for picture in ["cluster", "logs", "sequence", "roles"] {
+    let term = "[data-head='1'] .of-term";
+    // In the Roles view, the box of crashed nodes has no room for their terms.
+    for (picture, second) in [
+        ("cluster", term),
+        ("logs", term),
+        ("sequence", term),
+        ("roles", "[data-head='1'] .name"),
+    ] {
+        let parts = ["[data-head='1'] .of-role", second];
         let address = format!("{START}&view=present&picture={picture}");
         with_page("view-clicks", &address, |page| {
             page.wait_for_attribute("node-1", "data-role", "leader")?;

@@ -26,6 +26,8 @@ fn a_hand_made_message_is_refused_beside_the_form_or_explained_by_its_rule() -> 
         press(page, "Enter")?;
         page.wait_for_text("sentence", "already has entry 1")?;
         page.wait_for_attribute("rules-step", "data-rule", "append_new")?;
+        page.click("logs-variables")?;
+        page.wait_for_text("message-card", "prevLogIndex")?;
         ensure!(
             page.count("message-card")? == 2,
             "the request and its reply"

@@ -90,8 +90,9 @@ fn the_view_is_saved_as_pictures() -> Result<()> {
         );
 
         let png = save_picture(page, "save-png")?;
+        let scale = 1_920_u64.div_ceil(width);
         ensure!(
-            png[..2] == [2 * width, 2 * height],
+            png[..2] == [scale * width, scale * height],
             "{png:?}: {width} × {height}"
         );
         ensure!(png[2] > 20, "the PNG picture has {} colours", png[2]);

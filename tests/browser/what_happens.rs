@@ -72,7 +72,7 @@ fn the_arrow_in_the_logs_shows_the_message_that_the_caption_names() -> Result<()
             let caption = step_until(page, "entry 2 to n1")?.pop().unwrap_or_default();
             let route = page
                 .session()
-                .eval("document.querySelector('.logs-view .arrival').dataset.route")?;
+                .eval("document.querySelector('.logs-view :is(.arrival, .piece)').dataset.route")?;
             let sender = caption.split(' ').next().unwrap_or_default();
             ensure!(route == format!("{sender} n1"), "{route}: {caption}");
             Ok(())

@@ -226,7 +226,12 @@ fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
             ".meaning { letter-spacing: 2em }",
             "overlaps",
         ),
-        (3, "logs", ".node circle { r: 150px }", "under a shape"),
+        (
+            3,
+            "logs",
+            ".node circle { r: 150px; fill: red !important }",
+            "under a shape",
+        ),
         (
             3,
             "cluster",

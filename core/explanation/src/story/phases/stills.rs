@@ -3,7 +3,7 @@
 //!
 //! A step is a [`Phase`] that begins at such a still.
 
-use glassraft_base::Micros;
+use glassraft_base::{Micros, NodeId};
 use glassraft_run::Trace;
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 
@@ -35,25 +35,35 @@ impl Phases {
         seen.dedup_by(|next, one| {
             matches!(one.content, Content::StandsInVain(_)) && one.content == next.content
         });
-        let wanted = Vec::from_iter((0..seen.len()).filter(|place| is_step(&seen, *place)).map(
-            |place| PlannedStep {
-                trace,
-                phase: seen[place],
-                end: seen.get(place + 1).map(|next| next.at),
-            },
-        ));
+        let wanted = Vec::from_iter(
+            (0..seen.len())
+                .filter(|place| is_step(trace, &seen, *place))
+                .map(|place| PlannedStep {
+                    trace,
+                    phase: seen[place],
+                    end: seen.get(place + 1).map(|next| next.at),
+                }),
+        );
         wanted.into_iter()
     }
 }
 
 /// Whether the phase at this place adds enough to its neighbours to be a step.
-fn is_step(phases: &[&Phase], place: usize) -> bool {
+fn is_step(trace: &Trace, phases: &[&Phase], place: usize) -> bool {
     let phase = phases[place];
     match phase.content {
         // A vote that only leads up to a split is shown together with the others.
         Content::Stop if phase.stage == Stage::Votes => phases
             .get(place + 1)
             .is_none_or(|next| !matches!(next.content, Content::Split(_))),
+        // The next phase may begin while the first vote still waits for its disk, which leaves nothing to see.
+        Content::Votes { candidate, .. }
+            if phases
+                .get(place + 1)
+                .is_some_and(|next| !sends_vote(trace, phase, candidate, next.at)) =>
+        {
+            false
+        }
         // If a rival interrupts the votes, they are shown afterwards.
         Content::Votes { .. } => {
             let mut later = phases[place + 1..].iter();
@@ -62,6 +72,21 @@ fn is_step(phases: &[&Phase], place: usize) -> bool {
         }
         _ => true,
     }
+}
+
+/// Whether a vote for a candidate is sent between the beginning of a phase and a later time.
+fn sends_vote(trace: &Trace, phase: &Phase, candidate: NodeId, end: Micros) -> bool {
+    let later = trace
+        .since(phase.event.unwrap_or(EventId(phase.events)))
+        .take(MAX_SEARCHED);
+    later
+        .take_while(|(_, event)| event.at < end)
+        .any(|(_, event)| match &event.kind {
+            EventKind::Sent { packet, .. } => {
+                packet.kind == MessageKind::VoteResponse && packet.to == candidate && !packet.reject
+            }
+            _ => false,
+        })
 }
 
 /// A step whose still has yet to be looked up.

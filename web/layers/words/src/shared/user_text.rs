@@ -65,7 +65,10 @@ pub fn clipped(text: &str, max_chars: usize) -> String {
 /// would end up on the left.
 pub fn isolated(key: &str) -> String {
     const LEFT_TO_RIGHT_MARK: &str = "\u{200e}";
-    if key.is_ascii() {
+    if key
+        .chars()
+        .all(|sign| sign.is_ascii() || !sign.is_alphabetic())
+    {
         key.to_owned()
     } else {
         format!("{key}{LEFT_TO_RIGHT_MARK}")

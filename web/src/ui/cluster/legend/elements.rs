@@ -123,7 +123,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Missing, ".log-line .gap, .vacant"),
     (Mark::Folded, ".chip.stack, .chip:has(.ellipsis)"),
     (Mark::Snapshot, ".logs-view :is(.snapshot, .saved)"),
-    (Mark::Subject, ".subject-row, .compared, .column.named"),
+    (Mark::Subject, ".subject-row, .compared"),
     (Mark::Applied, ".applied, .applied-flag"),
     (Mark::Piece, ".piece-body"),
     (Mark::NextIndex, "path.belief"),

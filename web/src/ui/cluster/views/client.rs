@@ -133,7 +133,7 @@ fn stale_label(of: usize, read: &ReadResult, node: Point, props: &ClientMarksPro
     let width = (bold_em(&text) + 0.8) * font;
     let height = font * 1.3;
     let x = node.x - props.radius;
-    let y = node.y - props.radius * 0.6 - height;
+    let y = node.y - props.radius * 0.95 - height;
     html! {
         <g key={of} class="client read old" data-testid="client" data-node={(of + 1).to_string()}>
             <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="5" />

@@ -60,7 +60,7 @@ pub(super) struct Heights {
     pub(super) is_cramped: bool,
     /// The free space on the left and on the right.
     pub(super) margin: f64,
-    /// Where the header ends, and whether it has two lines.
+    /// Where the header ends, and whether its headings have two lines.
     pub(super) top: f64,
     pub(super) has_tall_header: bool,
     /// The distance from one row to the next.
@@ -93,10 +93,9 @@ impl Heights {
             DisplayKind::Projected => 19.0 * (size.width / 720.0).min(size.height / 500.0),
         }
         .max(legible);
-        let has_tall_header =
-            wanted.notice || wanted.variables && size.width >= TALL_HEADER_WIDTH * small;
+        let has_tall_header = wanted.variables && size.width >= TALL_HEADER_WIDTH * small;
         let header = small
-            * if has_tall_header {
+            * if has_tall_header || wanted.notice {
                 TALL_HEADER
             } else {
                 SHORT_HEADER

@@ -156,7 +156,7 @@ fn verdict(layout: &Layout, packet: &Packet, result: Comparison, piece_end: f64)
         (_, false) => "≠",
     };
     Some(html! {
-        <g class={classes!("check", if result.passes { "passes" } else { "fails" })} data-testid="check"
+        <g class={classes!("check", if result.passes { "passes" } else { "fails" })} data-testid="log-check"
             data-index={result.index.to_string()}>
             { rect("checked", grown(cell, FRAME_PX)) }
             <circle cx={px(at.x)} cy={px(at.y)} r={px(heights.font * 0.68)} />

@@ -111,7 +111,7 @@ pub(super) fn variables_button(layout: &Layout, is_on: bool, on_toggle: Callback
         height,
     };
     html! {
-        <g class="variables-button" role="button" tabindex="0" aria-pressed={is_on.to_string()} data-testid="variables"
+        <g class="variables-button" role="button" tabindex="0" aria-pressed={is_on.to_string()} data-testid="logs-variables"
             onclick={on_toggle.reform(|_: MouseEvent| ())} onkeydown={on_activation(on_toggle)}>
             { rect("button-body", area) }{ line("button-name", name, (area.middle().x, area.middle().y), font, area.width) }
         </g>
@@ -271,11 +271,17 @@ fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) ->
     let heights = &layout.heights;
     let inset = heights.font * 0.2;
     let height = heights.cell();
+    let line_before = format!(
+        "M{:.1} {:.1}v{:.1}",
+        -inset,
+        (height - heights.card()) / 2.0 + 1.0,
+        heights.card() - 2.0
+    );
     html! {
         <g class={classes!("askable", asking.is_chosen(node.node, key).then_some("asked"))} onclick={asking.onclick(node.node, key)}
             data-testid={format!("catalog-{}", node.node.number())} data-field="catalog"
             transform={format!("translate({:.1} {:.1})", left + inset, -height / 2.0)}>
-            <path class="card-line" d={format!("M{:.1} {:.1}v{:.1}", -inset, (height - heights.card()) / 2.0 + 1.0, heights.card() - 2.0)} />
+            <path class="card-line" d={line_before} />
             <Value value={of_key.values[node.node.index()].clone()} font={field.font(heights)} width={width - 2.0 * inset} {height}
                 tag_font={heights.least} mark={None} below_entry={None} is_pointed=false />
         </g>

@@ -376,7 +376,7 @@ fn marks(layout: &Layout, node: &NodeFrame) -> Html {
         let width = size + text_em(&words) * font;
         // The words may reach beyond the last column, which is narrow.
         let column = layout.column_of(index)?;
-        let room = if layout.columns.last() == Some(column) { 2.0 * (layout.log_right + font - x) } else { layout.span(column).1 };
+        let room = if layout.columns.last() == Some(column) { 2.0 * (layout.log_right - x) } else { layout.span(column).1 };
         let has_words = has_line && width <= room;
         let tip = if has_words { (size - width) / 2.0 } else { 0.0 };
         let said = if has_words { Some(words) } else { is_folded(index).then(|| index.to_string()) };

@@ -103,7 +103,7 @@ fn lacking_entry(view: &View, caption: &Phrase, picture: ElementRef<'_>) -> Opti
         return None;
     }
     let values = Vec::from_iter(caption.0.iter().filter_map(|piece| match piece {
-        Piece::Strong(value) => Some(value),
+        Piece::Strong(value) if !value.starts_with("term ") => Some(value),
         _ => None,
     }));
     let loud = texts(picture, LOUD_VALUES);

@@ -6,12 +6,12 @@
 //! | part | modules |
 //! |---|---|
 //! | what needs room, and how much it gets | [`layout_needs`], [`proportions`], [`measures`], [`layout`] |
-//! | a node | [`node`], [`card_head`], [`node_label`], [`election_timer`] |
+//! | a node | its [`head`](super::head), which all views share |
 //! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
 //! | the reasons and repairs of an answer to “Why?” | [`reasons`], [`reason_fitting`] |
 //! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
-//! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_footer`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
+//! | the catalog in a column | [`catalog`], [`catalog_footer`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
 //! | wires, messages and clients | [`network`] |
 //! | partitions | [`partition`], [`drag`] |
 //! | what one node knows | [`seen_by_node`] |

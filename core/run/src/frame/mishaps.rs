@@ -2,26 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use glassraft_world::raft_log::LogEntry;
 
-use super::{Frame, LOSS_SHOWN_US};
+use super::{Frame, LOSS_SHOWN_US, Mishap};
 
 /// The most deleted entries whose terms are kept, counted from the first.
 const MAX_OVERWRITTEN: usize = 64;
-
-/// The latest crash of a node, or the latest deletion of entries from its log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mishap {
-    /// The event in which it has happened.
-    pub event: EventId,
-    /// The node that it has happened to.
-    pub node: NodeId,
-    /// The index and the term of each entry that a leader's entries have pushed out. A crash has none.
-    pub overwritten: Rc<[(u64, u64)]>,
-    at: Micros,
-}
 
 impl Frame {
     /// The mishaps within the last [`LOSS_SHOWN_US`], at most one for each node.

@@ -47,7 +47,7 @@ pub(super) use key_frames::KeyFrames;
 pub use key_index::KeyIndex;
 pub use lease_timers::{LeaseTimer, LeaseTimers};
 pub use links::{LinkOverride, LinkOverrides};
-pub use mishaps::Mishap;
+
 pub use node::{ElectionTimer, Machine, NodeFrame, NodeState};
 pub use programs::{ProgramFrame, ProgramFrames};
 pub use real_cluster::{
@@ -94,6 +94,18 @@ pub struct LostMessage {
     pub reason: LossReason,
     /// How far the message had travelled, from 0 to 1.
     pub progress: f64,
+}
+
+/// The latest crash of a node, or the latest deletion of entries from its log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mishap {
+    /// The event in which it has happened.
+    pub event: EventId,
+    /// The node that it has happened to.
+    pub node: NodeId,
+    /// The index and the term of each entry that a leader's entries have pushed out. A crash has none.
+    pub overwritten: Rc<[(u64, u64)]>,
+    at: Micros,
 }
 
 /// A request without a response so far.

@@ -81,7 +81,8 @@ use sequence::SequencePicture;
 use switch::ViewSwitch;
 
 /// The buttons, the hints and what else only takes clicks, as a CSS selector. They are no part of an exported picture.
-pub(crate) const CONTROLS: &str = ".head-dots, .node-hint, .first-click, .click-cue, .invitation, .selector, .variables-button, .way-back, .plot, .arrow-reach, .told-event";
+pub(crate) const CONTROLS: &str = ".head-dots, .node-hint, .first-click, .click-cue, .invitation, .selector, \
+    .variables-button, .way-back, .plot, .arrow-reach, .told-event";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ViewsProps {

@@ -156,7 +156,8 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
     let centers = Vec::from_iter(heads.iter().map(|(_, place)| place.center));
     let radius = heads.first().map_or(0.0, |(_, place)| place.radius);
     html! {
-        <svg class={classes!("logs-view", props.is_usable.then_some("glides"))} data-testid="logs-view" width={px(size.width)} height={px(size.height)}
+        <svg class={classes!("logs-view", props.is_usable.then_some("glides"))} data-testid="logs-view"
+            width={px(size.width)} height={px(size.height)}
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} role="group"
             aria-label={texts::logs_view::label()}>
             { hatch() }

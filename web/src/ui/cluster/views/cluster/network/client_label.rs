@@ -1,5 +1,5 @@
-//! The request on a client's wire, and the answer that comes back. The simulation hands both over at once, so the label is drawn for as long
-//! as the caption is about that moment.
+//! The request on a client's wire, and the answer that comes back. The simulation hands both over at once, so the label is drawn for as
+//! long as the caption is about that moment.
 
 use glassraft_base::NodeId;
 use glassraft_explanation::stop::Highlight;

@@ -93,7 +93,7 @@ fn the_tour_counts_its_cards_and_explains_the_other_views_with_their_legends() -
         for (picture, expected) in [
             ("roles", "station transition"),
             ("logs", "entry-term next-index"),
-            ("sequence", "lane term"),
+            ("sequence", "lane term phase"),
         ] {
             page.click(&format!("picture-{picture}"))?;
             page.click("explain-marks")?;
@@ -114,8 +114,8 @@ fn the_tour_counts_its_cards_and_explains_the_other_views_with_their_legends() -
                 );
             }
         }
-        point_at(page, ".sequence-legend [data-mark=term] .meaning")?;
-        wait_for_card(page, "term")
+        point_at(page, ".phase-title")?;
+        wait_for_card(page, "phase")
     })
 }
 

@@ -104,7 +104,7 @@ fn the_diagram_is_scrolled_clicked_and_saved() -> Result<()> {
         let file = session.eval("await window.saved.text()")?;
         let saved = file.as_str().context("a text")?;
         ensure!(
-            saved.contains("AppendEntries") && !saved.contains("class="),
+            saved.contains("✓ has #") && saved.contains("Copies") && !saved.contains("class="),
             "{saved}"
         );
 

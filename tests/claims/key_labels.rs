@@ -189,3 +189,30 @@ fn check_catalogs(original: &Run) {
     }
     assert!(most >= 2, "no picture shows several keys");
 }
+
+#[test]
+fn a_key_that_is_written_from_right_to_left_stays_before_its_value_in_every_view() {
+    let store = Store::stepping_through(SystemKind::Raft, 3, 4);
+    store.skip_still();
+    let leader = store
+        .view()
+        .frame
+        .leader()
+        .expect("a leader is elected")
+        .node;
+    store.type_still(leader, "kv put ש 5");
+    store.skip_still();
+    for picture in [ViewKind::Cluster, ViewKind::Logs, ViewKind::Sequence] {
+        store.show_as(picture);
+        let html = Html::parse_fragment(&static_html::html(&store, SCREENS[0]));
+        let entries = texts(html.root_element(), ".chip, .on-wire");
+        let own = Vec::from_iter(entries.iter().filter(|text| text.contains('ש')));
+        // The left-to-right mark ends the key, so that what follows it stays on its right.
+        let is_isolated =
+            |text: &&String| text.ends_with("ש\u{200e}←5") || text.ends_with("ש\u{200e} 5");
+        assert!(
+            !own.is_empty() && own.iter().all(is_isolated),
+            "{picture:?}: {entries:?}"
+        );
+    }
+}

@@ -2,6 +2,7 @@
 
 use glassraft_base::Role;
 use glassraft_explanation::story::{Content, Stage};
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_lessons::questions::WhatIf;
 use glassraft_world::SystemKind;
 use scraper::Html;
@@ -12,9 +13,9 @@ use crate::words::systems::{first_key, write_line};
 
 use super::endings::{SYSTEMS, caption};
 
-use super::played::{Findings, Scope, check_shown};
+use super::played::{Findings, Scope, check_picture, check_shown};
 use super::standing_out::lacking;
-use super::{conclude, sampled_seeds};
+use super::{conclude, sampled_seeds, sequence};
 
 const MAX_PRESSES: usize = 60;
 const SIZES: [u8; 3] = [3, 5, 7];
@@ -39,7 +40,7 @@ fn type_line(store: &Store, line: &str) {
 fn listed(view: &View) -> Option<(Vec<Stage>, usize)> {
     let course = view.throttled.insight.course.as_ref()?;
     Some((
-        course.stages.iter().map(|(stage, _)| *stage).collect(),
+        course.stages.iter().map(|own| own.stage).collect(),
         course.begun,
     ))
 }
@@ -52,7 +53,17 @@ fn check_still(store: &Store, scope: Scope, case: &str, findings: &mut Findings)
     } else {
         &SCREENS[..1]
     };
-    check_shown(store, screens, case, findings);
+    match store.view().picture {
+        ViewKind::Sequence => {
+            let drawn = sequence::check(store, SCREENS[0], case);
+            assert!(
+                drawn.contains("phase-band"),
+                "{case}: “{said}” has no phases"
+            );
+        }
+        ViewKind::Logs | ViewKind::Roles => check_picture(store, SCREENS[0], case, findings),
+        _ => check_shown(store, screens, case, findings),
+    }
     store.show_in(voice);
     if scope == Scope::Caption {
         return;
@@ -289,6 +300,33 @@ fn each_situation_of_etcd_shows_its_point() {
 #[test]
 fn each_situation_of_the_papers_raft_shows_its_point() {
     check_situations(SystemKind::Raft);
+}
+
+#[test]
+fn a_write_a_failover_and_a_repair_are_shown_in_every_view() {
+    let mut findings = Findings::default();
+    for seed in sampled_seeds(1, 0..100) {
+        for picture in [ViewKind::Logs, ViewKind::Sequence, ViewKind::Roles] {
+            for system in SYSTEMS {
+                let case = format!("{picture:?}, {system:?}, seed {seed}");
+                let store = Store::stepping_through(system, 5, seed);
+                store.show_as(picture);
+                let mut press_on =
+                    || press_to_outcome(&store, Scope::CaptionAndPicture, &case, &mut findings);
+                press_on();
+                // The leader crashes before it has sent a write, which its successor overwrites.
+                store.ask_still(WhatIf::CrashUnsent);
+                let captions = press_on();
+                require(
+                    points(WhatIf::CrashUnsent, system),
+                    &captions,
+                    &case,
+                    &mut findings,
+                );
+            }
+        }
+    }
+    conclude("Every view", findings);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use glassraft_explanation::story::Content;
+use glassraft_lessons::lesson::ViewKind;
 use regex::Regex;
 use scraper::ElementRef;
 
@@ -18,30 +19,63 @@ use super::marks::element::{attribute, has, inside, texts};
 const LOUD_VALUES: &str =
     ".chip.subject, .chip:has(.compared), .on-wire, .client-label, .client, .fronts, .value.new";
 
-/// The words that name a message, each with what has to be drawn. `N` stands for the number of the node in the words.
-const MESSAGES: [(&str, &str); 10] = [
+/// The words that name a message, each with what has to be drawn in Cluster, Logs and Sequence. `N` stands for the number of the node in
+/// the words.
+const MESSAGES: [(&str, [&str; 3]); 10] = [
     (
         r"n(\d+)'s acknowledgement arrives",
-        ".arrived.of-acknowledgement[data-route^='N-']",
+        [
+            ".arrived.of-acknowledgement[data-route^='N-']",
+            ".arrival[data-route^='nN ']",
+            ".current.yes.arrives",
+        ],
     ),
     (
         r"n(\d+)'s vote arrives",
-        ".arrived.of-vote[data-route^='N-']",
+        [
+            ".arrived.of-vote[data-route^='N-']",
+            ".arrival[data-route^='nN ']",
+            ".current.vote.arrives",
+        ],
     ),
-    (r"n(\d+) sends copies", ".on-wire.of-entries"),
-    (r"n(\d+) collects votes", ".on-wire.of-vote.reply"),
+    (
+        r"n(\d+) sends copies",
+        [
+            ".on-wire.of-entries",
+            ".piece .carried",
+            ".current > .of-entries",
+        ],
+    ),
+    (
+        r"n(\d+) collects votes",
+        [
+            ".on-wire.of-vote.reply",
+            ".on-wire.of-vote.reply",
+            ".current > .of-vote.reply",
+        ],
+    ),
     (
         r"n(\d+) has discarded entries .* sends a snapshot",
-        ".on-wire.of-entries",
+        [".on-wire.of-entries", ".piece", ".current > .of-entries"],
     ),
+    (r"n(\d+) .* installs a snapshot", ARRIVAL),
+    (r"n(\d+) now follows", ARRIVAL),
     (
-        r"n(\d+) .* installs a snapshot",
-        ".arrived[data-route$='-N']",
+        r"n(\d+) .*redirects the client",
+        [
+            ".client-label.reply",
+            "[data-testid=client]",
+            ".label .of-request",
+        ],
     ),
-    (r"n(\d+) now follows", ".arrived[data-route$='-N']"),
-    (r"n(\d+) .*redirects the client", ".client-label.reply"),
-    (r"n(\d+) refuses", ".arrived[data-route$='-N']"),
-    (r"n(\d+) deletes", ".arrived[data-route$='-N']"),
+    (r"n(\d+) refuses", ARRIVAL),
+    (r"n(\d+) deletes", ARRIVAL),
+];
+
+const ARRIVAL: [&str; 3] = [
+    ".arrived[data-route$='-N']",
+    "[data-route$=' nN']",
+    ".current.arrives",
 ];
 
 /// The words of a caption, each with the messages that must not stand out beside them.
@@ -60,14 +94,17 @@ pub(super) fn lacking(store: &Store, picture: ElementRef<'_>) -> Option<(&'stati
     let view = &store.view();
     let caption = view.caption()?;
     let said = caption.text();
-    let checks = [
-        ("node", lacking_node(view, &said, picture)),
-        ("entry", lacking_entry(view, &caption, picture)),
-        ("message", lacking_message(view, &said, picture)),
-        ("quiet", lacking_quiet(&said, picture)),
-        ("movement", lacking_movement(store, picture)),
-        ("point", lacking_point(view, picture)),
-    ];
+    let mut checks = vec![("node", lacking_node(view, &said, picture))];
+    // The Roles view has neither entries nor messages.
+    if view.picture != ViewKind::Roles {
+        checks.push(("entry", lacking_entry(view, &caption, picture)));
+        checks.push(("message", lacking_message(view, &said, picture)));
+        checks.push(("quiet", lacking_quiet(&said, picture)));
+    }
+    if view.picture == ViewKind::Cluster {
+        checks.push(("movement", lacking_movement(store, picture)));
+        checks.push(("point", lacking_point(view, picture)));
+    }
     checks
         .into_iter()
         .find_map(|(kind, lack)| Some((kind, lack?)))
@@ -91,9 +128,17 @@ fn lacking_node(view: &View, said: &str, picture: ElementRef<'_>) -> Option<Stri
     // A node that is about to be added has no card yet.
     let named =
         BTreeSet::from_iter(numbers.filter(|number: &usize| *number <= view.frame.nodes.len()));
-    let cards = inside(picture, ".column.named").into_iter();
-    let marked =
-        BTreeSet::from_iter(cards.filter_map(|card| attribute(card, "data-column").parse().ok()));
+    let cards = inside(
+        picture,
+        ".column.named, .named > .row, .named > [data-head]",
+    )
+    .into_iter();
+    let number = |card: ElementRef<'_>| {
+        ["data-column", "data-row", "data-head"]
+            .iter()
+            .find_map(|name| card.attr(name)?.parse().ok())
+    };
+    let marked = BTreeSet::from_iter(cards.filter_map(number));
     (named != marked).then(|| format!("the cards {named:?}, of which {marked:?} are marked"))
 }
 
@@ -106,7 +151,14 @@ fn lacking_entry(view: &View, caption: &Phrase, picture: ElementRef<'_>) -> Opti
         Piece::Strong(value) if !value.starts_with("term ") => Some(value),
         _ => None,
     }));
-    let loud = texts(picture, LOUD_VALUES);
+    let loud = texts(
+        picture,
+        match view.picture {
+            ViewKind::Logs => ".chip, .value, .deleted, [data-testid=client]",
+            ViewKind::Sequence => ".label",
+            _ => LOUD_VALUES,
+        },
+    );
     let is_loud = |value: &&String| {
         loud.iter()
             .any(|text| text.contains(&value.replace(" = ", "←")))
@@ -124,12 +176,18 @@ fn lacking_message(view: &View, said: &str, picture: ElementRef<'_>) -> Option<S
     });
     // An outcome tells of messages that are long gone.
     view.phase()?;
-    let mut needed = PATTERNS
-        .iter()
-        .zip(MESSAGES)
-        .filter_map(|(pattern, (_, selector))| {
-            Some(selector.replace('N', &pattern.captures(said)?[1]))
-        });
+    let mut needed =
+        PATTERNS
+            .iter()
+            .zip(MESSAGES)
+            .filter_map(|(pattern, (_, [cluster, logs, sequence]))| {
+                let selector = match view.picture {
+                    ViewKind::Logs => logs,
+                    ViewKind::Sequence => sequence,
+                    _ => cluster,
+                };
+                Some(selector.replace('N', &pattern.captures(said)?[1]))
+            });
     let selector = needed.find(|selector| !has(picture, selector))?;
     Some(format!("{selector} among {:?}", texts(picture, ".on-wire")))
 }

@@ -52,7 +52,7 @@ pub use events::{
 };
 pub use follow::{Checkpoint, FollowError, Follower};
 pub use frame::{
-    Asked, Catalogs, ClusterReport, ElectionTimer, Exchange, Failure, Frame, InFlightMessage,
+    Asked, Catalogs, ClusterReport, ElectionTimer, Exchange, Failure, Frame, Gist, InFlightMessage,
     InFlightMessages, KeyIndex, Keyspace, LOSS_SHOWN_US, LeaseTimer, LeaseTimers, LinkOverride,
     LinkOverrides, LostMessage, Machine, MemberCatalog, MemberMetrics, MemberReport, Mishap, News,
     NodeComparison, NodeFrame, NodeState, OpenRequest, ProgramFrame, ProgramFrames, SharedKeyspace,

@@ -223,7 +223,7 @@ fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
         (
             2,
             "sequence",
-            ".meaning { letter-spacing: 2em }",
+            ".label text { letter-spacing: 2em }",
             "overlaps",
         ),
         (

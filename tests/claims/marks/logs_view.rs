@@ -176,6 +176,12 @@ fn check_fields(
         };
         ensure(is_so, || format!("its {name} is not “{shown}”"))?;
     }
+    for said in texts(row, ".deleted") {
+        let is_so = said
+            .strip_prefix("deleted ")
+            .is_some_and(|value| super::status::has_deleted(value, node, rendered));
+        ensure(is_so, || format!("it has not “{said}”"))?;
+    }
     for word in texts(row, ".state") {
         ensure(is_state(&word, rendered, node), || {
             format!("it is not “{word}”")

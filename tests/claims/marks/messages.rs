@@ -2,6 +2,7 @@
 
 use glassraft_base::etcd_api::Request;
 use glassraft_explanation::narration::Subject;
+use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{NodeState, systems};
 use glassraft_world::{
     EventId, EventKind, LossReason, MessageKind, Packet, ProgramEvent, SystemKind,
@@ -173,6 +174,17 @@ pub(super) fn says(label: &str, id: EventId, packet: &Packet, rendered: &Rendere
     let is_paper = rendered.view.setup.system == SystemKind::Raft;
     match kind {
         _ if label.is_empty() => true,
+        // The Logs view has room for a single sign.
+        _ if is(&["✕", "✓", "?"]) && rendered.view.picture == ViewKind::Logs => {
+            label
+                == if reject {
+                    "✕"
+                } else if kind.is_response() {
+                    "✓"
+                } else {
+                    "?"
+                }
+        }
         _ if reject && is(&["✕ no", "✕ rejected"]) => true,
         MessageKind::VoteResponse | MessageKind::PreVoteResponse if reject => is(&["✕ no vote"]),
         MessageKind::AppendResponse if reject => {

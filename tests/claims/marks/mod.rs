@@ -23,7 +23,8 @@ mod tokens;
 mod wires;
 
 use glassraft_lessons::lesson::{LessonSource, ViewKind};
-use glassraft_run::Run;
+use glassraft_run::{Frame, Run};
+use glassraft_world::{EventId, Packet};
 use scraper::{Html, Selector};
 
 use crate::session::View;
@@ -76,6 +77,21 @@ pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
             .map(|text| format!("no check reads “{text}”")),
     );
     wrong
+}
+
+/// Whether a label is true of a message in an earlier frame than the shown one.
+pub(super) fn is_label_of(
+    label: &str,
+    sent: EventId,
+    packet: &Packet,
+    then: &Frame,
+    view: &View,
+    run: &Run,
+) -> bool {
+    let html = Html::new_fragment();
+    let mut rendered = Rendered::new(&html, view, run);
+    rendered.frame = then;
+    messages::says(label, sent, packet, &rendered)
 }
 
 /// The links to lessons that open none.

@@ -103,7 +103,7 @@ pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bo
 }
 
 /// Whether a node has once appended an entry with this value, and no longer has it.
-fn has_deleted(value: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+pub(super) fn has_deleted(value: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
     let past = (0..rendered.frame.events).filter_map(|id| rendered.run.trace().get(EventId(id)));
     let appended = past.filter_map(|event| match &event.kind {
         EventKind::Node {

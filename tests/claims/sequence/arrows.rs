@@ -7,7 +7,7 @@ use glassraft_world::{
 };
 use scraper::ElementRef;
 
-use crate::claims::marks::element::{ensure, has, has_class, inside, texts};
+use crate::claims::marks::element::{ensure, has, has_class, inside};
 
 use super::diagram::{Diagram, event_in, numbers};
 
@@ -34,8 +34,7 @@ pub(super) fn check(diagram: &Diagram<'_>) -> Result<(), String> {
         };
         result.map_err(|error| format!("the arrow of event {sent} {error}"))?;
     }
-    let legend = texts(diagram.root, ".meaning");
-    if legend.iter().any(|entry| entry.ends_with("not drawn")) {
+    if has(diagram.root, ".left-out") {
         return Ok(());
     }
     let first = diagram
@@ -158,10 +157,13 @@ fn message(
     }
     let is_coloured = match packet.kind {
         _ if packet.reject => has_class(arrow, "no"),
+        _ if has_class(arrow, "commit") => packet.entries == 0 && packet.kind.is_from_leader(),
         _ if diagram.run.setup().system.is_heartbeat(packet) => has_class(arrow, "beat"),
-        MessageKind::VoteRequest | MessageKind::PreVoteRequest => has_class(arrow, "vote"),
+        MessageKind::VoteRequest | MessageKind::PreVoteRequest | MessageKind::VoteResponse => {
+            has_class(arrow, "vote")
+        }
         MessageKind::Append | MessageKind::Snapshot => has_class(arrow, "entries"),
-        MessageKind::VoteResponse | MessageKind::AppendResponse => has_class(arrow, "yes"),
+        MessageKind::AppendResponse => has_class(arrow, "yes"),
         _ => !has_class(arrow, "beat") && !has_class(arrow, "no"),
     };
     ensure(is_coloured, || {
@@ -183,7 +185,15 @@ fn message(
 fn exchange(diagram: &Diagram<'_>, arrow: ElementRef<'_>, id: u64) -> Result<(), String> {
     let event = diagram.event(id);
     let [x, y, end_x, end_y] = ends_of(arrow);
+    let redirection = match &event.kind {
+        EventKind::Program {
+            event: ProgramEvent::Printed(output),
+            ..
+        } => output.redirection(),
+        _ => None,
+    };
     let (leaves_node, is_instant) = match &event.kind {
+        _ if redirection.is_some() => (false, true),
         EventKind::Requested { .. } => (false, true),
         EventKind::Responded { .. } => (true, true),
         EventKind::Program { event: of, .. } => (matches!(of, ProgramEvent::Printed(_)), true),
@@ -204,7 +214,7 @@ fn exchange(diagram: &Diagram<'_>, arrow: ElementRef<'_>, id: u64) -> Result<(),
         && then
             .leader()
             .is_some_and(|own| own.has_paper_raft() && diagram.is_at(own.node, at_node));
-    let joins = (diagram.is_at(event.node(), at_node) || is_from_leader)
+    let joins = (diagram.is_at(redirection.unwrap_or(event.node()), at_node) || is_from_leader)
         && heights.any(|lane| (lane - at_other).abs() < 12.0);
     ensure(joins || has(arrow, "circle.tip"), || {
         "joins other lanes".into()

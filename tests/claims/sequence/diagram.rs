@@ -110,9 +110,13 @@ impl<'a> Diagram<'a> {
 
     /// The events that were found in the visible part.
     pub(super) fn visible_events(&self) -> Vec<u64> {
+        self.events_between(self.visible.clone())
+    }
+
+    pub(super) fn events_between(&self, edges: Range<f64>) -> Vec<u64> {
         let places = self.places.borrow();
-        let visible = places.iter().filter(|(_, x)| self.visible.contains(x));
-        visible.map(|(event, _)| *event).collect()
+        let within = places.iter().filter(|(_, x)| edges.contains(x));
+        within.map(|(event, _)| *event).collect()
     }
 
     /// A place between two events lies right of all up to the first, and left of all from the second on.

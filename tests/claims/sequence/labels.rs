@@ -1,51 +1,121 @@
-//! The labels at the lanes, and the values below the badges.
+//! The words at the lanes, the labels of the messages, and the entries and values on the lanes.
 
 use glassraft_base::etcd_api::{Request, Response};
 use glassraft_base::{Role, TimerKind};
-use glassraft_explanation::narration::{Subject, recent_keys};
+use glassraft_explanation::narration::Subject;
 use glassraft_run::NodeFrame;
-use glassraft_world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, ProgramEvent};
+use glassraft_world::{
+    Action, EventId, EventKind, MessageKind, NodeEvent, Packet, ProgramEvent, SystemKind,
+};
+use scraper::ElementRef;
 
-use crate::claims::marks::element::{after_key, ensure, is_part_of, node_in, text};
+use crate::claims::marks;
+use crate::claims::marks::element::{after_key, ensure, has, inside, is_part_of, text, texts};
 use crate::claims::named::is_configuration;
 use crate::ui::cluster::views::text_em;
 
 use super::diagram::{Diagram, event_in, numbers};
 
 pub(super) fn check(diagram: &Diagram<'_>) -> Result<(), String> {
-    let font = numbers(diagram.root, "font-size")[0];
+    let usual = numbers(diagram.root, "font-size")[0];
     let mut taken: Vec<(f64, f64, f64, String)> = Vec::new();
-    for label in diagram.all(".remark") {
+    for label in diagram.all(".label:not(:has(.left-out))") {
         let id = event_in(label, "data-event");
-        let said = text(label);
-        ensure(
-            id < diagram.view.frame.events && is_true(diagram, id, said.trim_start_matches("← ")),
-            || format!("“{said}” stands for {:?}", diagram.event(id)),
-        )?;
-        let x = numbers(label, "x")[0];
-        let y = numbers(label, "y")[0];
-        let half = text_em(&said) * font / 2.0;
+        let words = *inside(label, "text")
+            .last()
+            .ok_or("a label without words")?;
+        let said = text(words).replace('\u{200e}', "");
+        let [x, y] = numbers(label, "transform")[..] else {
+            return Err(format!("“{said}” has no place"));
+        };
+        let is_right = id < diagram.view.frame.events
+            && match is_true_of_entry(diagram, id, label, &said) {
+                Some(is_so) => {
+                    is_so
+                        && (has(label, ".remark")
+                            || diagram.height(diagram.event(id).node()) == Some(y))
+                }
+                None => is_true(diagram, id, said.trim_start_matches("← ")),
+            };
+        ensure(is_right, || {
+            format!("“{said}” stands for {:?}", diagram.event(id))
+        })?;
+        let font = words
+            .attr("font-size")
+            .map_or(usual, |_| numbers(words, "font-size")[0]);
+        let half = text_em(&text(label)) * font / 2.0;
         let is_whole =
             diagram.visible.contains(&(x - half)) && diagram.visible.contains(&(x + half));
         ensure(is_whole, || format!("“{said}” is cut off"))?;
         for (other_x, other_y, other_half, other) in &taken {
-            let is_apart = (x - other_x).abs() > half + other_half || (y - other_y).abs() > font;
+            let is_apart =
+                (x - other_x).abs() > half + other_half || (y - other_y).abs() > 0.9 * font;
             ensure(is_apart, || format!("“{said}” covers “{other}”"))?;
         }
         taken.push((x, y, half, said));
     }
-    for value in diagram.all(".held-value") {
-        let node = node_in(value, "data-node").and_then(|node| diagram.view.frame.node(node));
-        let key = recent_keys(&diagram.view.frame, 1).pop();
-        let held = node
-            .zip(key)
-            .and_then(|(node, key)| Some(node.held(&key)?.to_vec()));
-        let said = value.text().last().unwrap_or_default();
-        ensure(held.is_some_and(|held| names(said, &held)), || {
-            format!("no node holds “{said}”")
-        })?;
-    }
     Ok(())
+}
+
+/// Whether a label is true of an event that appends, commits or applies an entry; `None` for any other event.
+fn is_true_of_entry(
+    diagram: &Diagram<'_>,
+    id: u64,
+    label: ElementRef<'_>,
+    whole: &str,
+) -> Option<bool> {
+    let EventKind::Node { node, event } = &diagram.event(id).kind else {
+        return None;
+    };
+    let applies_at_commit = matches!(
+        diagram.run.setup().system,
+        SystemKind::Redis | SystemKind::ZooKeeper
+    );
+    let (indexes, look) = match event {
+        NodeEvent::Appended { entries } => (
+            entries[0].index()..=entries[entries.len() - 1].index(),
+            ".chip.uncommitted",
+        ),
+        NodeEvent::Committed { index } if applies_at_commit && !has(label, ".chip, .quorum") => {
+            (*index..=*index, ".value")
+        }
+        NodeEvent::Committed { index } => (*index..=*index, ".chip.subject"),
+        NodeEvent::Applied { index, .. } => (*index..=*index, ".value"),
+        _ => return None,
+    };
+    let after = diagram.frame_with(id);
+    let own = after.node(*node)?;
+    let said = whole.trim_start_matches("← ");
+    if has(label, ".quorum") {
+        let voters = own.configuration.voters.len();
+        return Some(look == ".chip.subject" && said == format!("{} of {voters}", voters / 2 + 1));
+    }
+    if has(label, ".deleted") {
+        let before = diagram.run.frame_after(id).expect("it is recorded");
+        let old = before.node(*node)?;
+        let is_gone = |index: &u64| old.term_at(*index) != own.term_at(*index);
+        return Some(
+            (*indexes.start()..=old.last_index())
+                .filter(is_gone)
+                .any(|index| names_entry(said, old, index)),
+        );
+    }
+    let is_drawn = |index: u64| {
+        let has_term = |mark: &String| match mark.strip_prefix('×') {
+            Some(count) => count
+                .parse()
+                .is_ok_and(|count| (2..=indexes.clone().count()).contains(&count)),
+            None => own
+                .term_at(index)
+                .is_some_and(|term| mark[1..] == term.to_string()),
+        };
+        names_entry(said, own, index)
+            && texts(label, ".term").iter().all(has_term)
+            && inside(label, ".chip")
+                .iter()
+                .all(|chip| event_in(*chip, "data-index") == index)
+    };
+    Some(has(label, &format!("{look}, .earlier")) && indexes.clone().any(is_drawn))
 }
 
 /// Whether a text is a value. One that is not plain text is escaped.
@@ -59,13 +129,13 @@ fn names_write(said: &str, key: Option<&[u8]>, value: &[u8]) -> bool {
     after_key(said, key).is_some_and(|rest| names(rest, value))
 }
 
-/// Whether a text is the value of a node's entry. A transaction has no value of its own.
+/// Whether a text is the value of a node's entry. The Cluster view's claims check the words for an entry without a value.
 fn names_entry(said: &str, node: &NodeFrame, index: u64) -> bool {
     node.entry(index)
         .map(Subject::of_entry)
         .is_some_and(|subject| match subject.value() {
             Some(value) => names_write(said, subject.written_key(), value),
-            None => matches!(subject, Subject::Txn(_)),
+            None => matches!(subject, Subject::Empty(_)) == (said == "no-op"),
         })
 }
 
@@ -82,25 +152,21 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
         EventKind::Node { event: of, .. } => match of {
             NodeEvent::TimedOut(TimerKind::Election) => said == "times out",
             NodeEvent::TimedOut(TimerKind::CheckQuorum) => said == "no quorum",
-            NodeEvent::Voted { candidate, .. } => said == format!("votes for {candidate}"),
             NodeEvent::Became { role, term, .. } => {
                 let (title, rest) = said.split_once(' ').unwrap_or((said, ""));
                 *role == Role::Leader
                     && ["leader", "primary"].contains(&title)
                     && (rest.is_empty() || rest.ends_with(&format!(" {term}")))
             }
-            NodeEvent::Committed { index } => {
-                names_entry(said.trim_start_matches("commits "), &node(), *index)
-            }
             NodeEvent::Compacted { .. } => said == format!("snapshot ≤ {}", node().snapshot_index),
             NodeEvent::Configured { .. } => is_configuration(said, &node().configuration),
             NodeEvent::Crashed(_) => said == "crashes",
             NodeEvent::Halted { .. } => said == "stops",
             NodeEvent::Started { .. } => said == "restarts",
-            NodeEvent::Service(message) => message.line.contains(said),
+            NodeEvent::Service(message) => message.line.contains(said.trim_end_matches('…')),
             _ => false,
         },
-        EventKind::Sent { packet, .. } => is_carried(diagram, id, packet, said),
+        EventKind::Sent { packet, .. } => is_label_of(diagram, id, packet, said),
         EventKind::Delivered { packet, .. } if packet.kind == MessageKind::VoteResponse => {
             let candidate = node();
             let all = &candidate.configuration.voters;
@@ -111,9 +177,6 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
                 .count();
             let voters = all.len();
             said == format!("{votes} of {voters} votes")
-        }
-        EventKind::Delivered { sent, packet, .. } if sent.0 >= diagram.run.trace().dropped() => {
-            is_carried(diagram, sent.0, packet, said.trim_end_matches(" arrives"))
         }
         EventKind::Requested { request, .. } => match &**request {
             Request::Put(put) => {
@@ -149,6 +212,9 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
                 words.join(" ").starts_with(said.trim_end_matches('…'))
                     || words.iter().any(|word| word == said)
             }
+            ProgramEvent::Printed(output) if let Some(leader) = output.redirection() => {
+                said == format!("ask {leader}")
+            }
             ProgramEvent::Printed(output) => {
                 ["OK", "outcome unknown"].contains(&said)
                     || output
@@ -169,46 +235,20 @@ fn is_true(diagram: &Diagram<'_>, id: u64, said: &str) -> bool {
     }
 }
 
-/// Whether a text is the name that a system gives a message, a value that the message carries, or both.
-fn is_carried(diagram: &Diagram<'_>, sent: u64, packet: &Packet, said: &str) -> bool {
-    let name = diagram
-        .run
-        .trace()
-        .message_type(EventId(sent))
-        .unwrap_or_default();
-    let rest = if packet.label != 0 {
-        said.strip_prefix(&*name)
-    } else {
-        None
-    };
-    let carried = rest.unwrap_or(said).trim_start();
-    let more = format!(" +{}", packet.entries.saturating_sub(1));
-    let value = carried.strip_suffix(&more).unwrap_or(carried);
-    let frame = diagram
-        .run
-        .frame_at(diagram.event(sent).at)
-        .expect("it is recorded");
-    match (packet.kind, packet.label) {
-        _ if rest == Some("") => true,
-        (MessageKind::Append, 0) => {
-            let last = u64::from(packet.index) + u64::from(packet.entries);
-            names_entry(
-                value,
-                &diagram.frame_with(sent).nodes[packet.from.index()],
-                last,
-            )
-        }
-        (MessageKind::Append, _) => {
-            let sender = &frame.nodes[packet.from.index()];
-            (sender.first_index..=sender.last_index())
-                .any(|index| names_entry(value, sender, index))
-        }
-        (MessageKind::Proposal, 0) => diagram.since(0).any(|(id, event)| {
-            id < sent
-                && event.at == frame.at
-                && matches!(&event.kind, EventKind::Requested { request, .. }
-                if Subject::of_request(request).value().is_none_or(|asked| names_write(value, Subject::of_request(request).written_key(), asked)))
-        }),
-        _ => false,
+/// Whether a text is what the Cluster view could have said on a message as it left.
+fn is_label_of(diagram: &Diagram<'_>, sent: u64, packet: &Packet, said: &str) -> bool {
+    let run = diagram.run;
+    if run.setup().system == SystemKind::Maelstrom {
+        let name = run.trace().message_type(EventId(sent));
+        return name.is_some_and(|own| own.starts_with(said.trim_end_matches('…')));
     }
+    let step = run.trace().trigger(EventId(sent));
+    let rest = run
+        .trace()
+        .since(EventId(sent))
+        .take_while(|(id, _)| run.trace().trigger(*id) == step);
+    let then = run
+        .frame_after(sent + rest.count() as u64)
+        .expect("it is recorded");
+    marks::is_label_of(said, EventId(sent), packet, &then, diagram.view, run)
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
+use glassraft_explanation::story::CourseStage;
 use glassraft_run::NodeState;
 
-use crate::claims::marks::element::{attribute, ensure, has, inside, node_in, text, texts};
+use crate::claims::marks::element::{attribute, ensure, has, has_class, inside, text, texts};
 use crate::texts::duration;
 
 use super::diagram::{Diagram, event_in, numbers};
@@ -68,10 +69,15 @@ fn lane(diagram: &Diagram<'_>, node: NodeId, changes: &[Change]) -> Result<(), S
     })?;
     let mut reached = None;
     for (part, place) in parts.into_iter().zip(start..) {
-        let Change { event, state, .. } = changes[place];
+        let Change { event, state, term } = changes[place];
+        let colour = if term > 0 {
+            format!(" term-{}", term % 8)
+        } else {
+            String::new()
+        };
         let class = match state {
-            NodeState::Up(role) => format!("lane {}", role.name()),
-            NodeState::Paused(role) => format!("lane {} paused", role.name()),
+            NodeState::Up(role) => format!("lane {}{colour}", role.name()),
+            NodeState::Paused(role) => format!("lane {} paused{colour}", role.name()),
             NodeState::Down => "lane down".to_owned(),
             NodeState::Removed => "lane removed".to_owned(),
         };
@@ -93,15 +99,7 @@ fn lane(diagram: &Diagram<'_>, node: NodeId, changes: &[Change]) -> Result<(), S
             sign(diagram, &changes[..=place], y)?;
         }
     }
-    let mut chips = diagram.all(".first-terms > g").into_iter();
-    let chip = chips.find(|each| node_in(*each, "data-node") == Some(node));
-    let mut terms = changes[start..]
-        .iter()
-        .map(|change| change.term.to_string());
-    ensure(
-        chip.is_none_or(|chip| terms.any(|term| term == text(chip))),
-        || "begins with another term".into(),
-    )
+    Ok(())
 }
 
 /// The last of these changes has a chip if the node enters a term, a bar if it stops, and otherwise nothing.
@@ -160,6 +158,45 @@ fn bands(diagram: &Diagram<'_>) -> Result<(), String> {
             },
         )?;
         diagram.check_between(since, until, x)?;
+    }
+    Ok(())
+}
+
+/// The bands of the phases are stages of the panel's list, and each has the events of its time.
+pub(super) fn check_phases(diagram: &Diagram<'_>) -> Result<(), String> {
+    for band in diagram.all(".phase-band") {
+        let name = attribute(band, "data-stage");
+        let course = diagram
+            .view
+            .throttled
+            .insight
+            .course
+            .as_ref()
+            .ok_or("the panel lists no phases")?;
+        let is_drawn = |own: &CourseStage| {
+            own.at == event_in(band, "data-since") && format!("{:?}", own.stage) == name
+        };
+        let place = course
+            .stages
+            .iter()
+            .position(is_drawn)
+            .ok_or(format!("the panel does not list {name}"))?;
+        let is_present = place + 1 == course.begun && diagram.view.outcome().is_none();
+        ensure(has_class(band, "present") == is_present, || {
+            format!("{name} is the present phase: {is_present}")
+        })?;
+        let end = course
+            .stages
+            .get(place + 1)
+            .map(|next| next.at)
+            .or(course.ends_at);
+        let times = course.stages[place].at..end.unwrap_or(u64::MAX);
+        let [x, width] = ["x", "width"].map(|side| numbers(inside(band, "rect")[0], side)[0]);
+        for event in diagram.events_between(x..x + width) {
+            ensure(times.contains(&diagram.event(event).at), || {
+                format!("event {event} is not of the phase {name}")
+            })?;
+        }
     }
     Ok(())
 }

@@ -27,7 +27,7 @@ use diagram::Diagram;
 const LOOKS: u64 = 7;
 
 /// Checks the shown moment, and returns the classes of all that is drawn.
-fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
+pub(super) fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
     let html = Html::parse_fragment(&static_html::html(store, screen));
     let view = store.view();
     store.query(|session| {
@@ -35,6 +35,7 @@ fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
         let result = arrows::check(&diagram)
             .and_then(|()| lanes::check(&diagram))
             .and_then(|()| labels::check(&diagram))
+            .and_then(|()| lanes::check_phases(&diagram))
             .and_then(|()| diagram.check_order());
         if let Err(error) = result {
             let events = view.frame.events;
@@ -76,7 +77,10 @@ fn diagrams_of_random_runs_are_true() {
             let run = Run::replay(&soak(seed, options).recording).expect("it was recorded");
             drawn.extend(check_run(run, &format!("{system:?}, seed {seed}")));
         }
-        assert_drawn(&drawn, &["arrives", "under-way", "leader", "remark"]);
+        assert_drawn(
+            &drawn,
+            &["arrives", "under-way", "leader", "remark", "value"],
+        );
     }
 }
 
@@ -106,7 +110,11 @@ fn diagrams_of_lectures_are_true() {
         "candidate",
         "down",
         "of-client",
-        "carried",
+        "of-entries",
+        "uncommitted",
+        "quorum",
+        "value",
+        "pale",
     ];
     assert_drawn(&runs.flatten().collect(), &wanted);
 }

@@ -651,3 +651,9 @@ piece = Eine Nachricht als Stück eines Logs
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = Die Nachricht wartet über ihrem Empfänger und beginnt mit dem Term des Eintrags, den der Empfänger mit seinem eigenen vergleichen muss. Ein grünes Zeichen heißt, dass die Prüfung gelingt, ein rotes, dass sie scheitert.
+
+# phase = Phase
+phase = Phase
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = Die Streifen teilen das zuletzt Geschehene in die Phasen, die die Seitenleiste auflistet. Die aktuelle Phase ist hell.

@@ -16,20 +16,11 @@ times-out = Timeout
 # loses-quorum = no quorum
 loses-quorum = kein Quorum
 
-# votes-for = votes for { $node }
-votes-for = wählt { $node }
-
 # votes = { $votes } of { $of } votes
 votes = { $votes } von { $of } Stimmen
 
 # leads = { $role } of { $term }
 leads = { $role } in { $term }
-
-# commits = commits { $value }
-commits = committet { $value }
-
-# arrives = { $value } arrives
-arrives = { $value } kommt an
 
 # crashes = crashes
 crashes = stürzt ab
@@ -82,14 +73,8 @@ granted = gewährt
 # refused = refused
 refused = verweigert
 
-# acknowledged = acknowledged
-acknowledged = bestätigt
-
 # rejected = rejected
 rejected = abgelehnt
-
-# response = response
-response = Antwort
 
 # lost = lost
 lost = verloren
@@ -117,3 +102,6 @@ forgotten = Dieser Teil des Laufs ist nicht mehr aufgezeichnet.
 
 # save = Save as SVG
 save = Als SVG speichern
+
+# majority = { $count } of { $of }
+majority = { $count } von { $of }

@@ -248,3 +248,5 @@ program-end = A program that has ended
 program-end-about = These lines say how your program has ended on this node.
 piece = A message as a piece of log
 piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
+phase = Phase
+phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.

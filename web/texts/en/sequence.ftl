@@ -11,12 +11,9 @@ numbered-client = client { $number }
 # The labels at a node. They should be very short.
 times-out = times out
 loses-quorum = no quorum
-votes-for = votes for { $node }
 votes = { $votes } of { $of } votes
 # For example, “leader of term 3”.
 leads = { $role } of { $term }
-commits = commits { $value }
-arrives = { $value } arrives
 crashes = crashes
 stops = stops
 restarts = restarts
@@ -37,12 +34,10 @@ cut = link cut
 repaired = link restored
 healed = network heals
 
-# The legend.
+# The legends of labs and of timing questions.
 granted = granted
 refused = refused
-acknowledged = acknowledged
 rejected = rejected
-response = response
 lost = lost
 new-term = the node's term
 left-out = { $messages ->
@@ -58,3 +53,5 @@ forgotten = This part of the run is no longer recorded.
 
 # Below the diagram.
 save = Save as SVG
+# Above an entry that the leader commits, with so many of all voters.
+majority = { $count } of { $of }

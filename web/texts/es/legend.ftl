@@ -651,3 +651,9 @@ piece = Un mensaje como trozo de log
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = El mensaje espera sobre su receptor y empieza con el mandato de la entrada que el receptor debe comparar con la suya. Un signo verde indica que la comprobación tiene éxito, y uno rojo, que falla.
+
+# phase = Phase
+phase = Fase
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = Las franjas dividen lo último que ha ocurrido en las fases que enumera el panel. La actual aparece resaltada.

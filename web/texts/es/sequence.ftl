@@ -16,20 +16,11 @@ times-out = timeout
 # loses-quorum = no quorum
 loses-quorum = sin quórum
 
-# votes-for = votes for { $node }
-votes-for = vota por { $node }
-
 # votes = { $votes } of { $of } votes
 votes = { $votes } de { $of } votos
 
 # leads = { $role } of { $term }
 leads = { $role } del { $term }
-
-# commits = commits { $value }
-commits = confirma { $value }
-
-# arrives = { $value } arrives
-arrives = llega { $value }
 
 # crashes = crashes
 crashes = cae
@@ -82,14 +73,8 @@ granted = concedido
 # refused = refused
 refused = negado
 
-# acknowledged = acknowledged
-acknowledged = acuse de recibo
-
 # rejected = rejected
 rejected = rechazado
-
-# response = response
-response = respuesta
 
 # lost = lost
 lost = perdido
@@ -117,3 +102,6 @@ forgotten = Esta parte de la ejecución ya no está registrada.
 
 # save = Save as SVG
 save = Guardar como SVG
+
+# majority = { $count } of { $of }
+majority = { $count } de { $of }

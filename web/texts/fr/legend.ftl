@@ -651,3 +651,9 @@ piece = Un message comme morceau de journal
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = Le message attend au-dessus de son destinataire et commence par le mandat de l’entrée que celui-ci doit comparer à la sienne. Un signe vert indique que la vérification réussit, un signe rouge qu’elle échoue.
+
+# phase = Phase
+phase = Phase
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = Les bandes divisent ce qui vient de se passer selon les phases que liste le panneau. La phase en cours est mise en évidence.

@@ -16,20 +16,11 @@ times-out = timeout
 # loses-quorum = no quorum
 loses-quorum = sans quorum
 
-# votes-for = votes for { $node }
-votes-for = vote pour { $node }
-
 # votes = { $votes } of { $of } votes
 votes = { $votes } voix sur { $of }
 
 # leads = { $role } of { $term }
 leads = { $role }, { $term }
-
-# commits = commits { $value }
-commits = valide { $value }
-
-# arrives = { $value } arrives
-arrives = { $value } arrive
 
 # crashes = crashes
 crashes = tombe
@@ -82,14 +73,8 @@ granted = accordé
 # refused = refused
 refused = refusé
 
-# acknowledged = acknowledged
-acknowledged = acquitté
-
 # rejected = rejected
 rejected = rejeté
-
-# response = response
-response = réponse
 
 # lost = lost
 lost = perdu
@@ -117,3 +102,6 @@ forgotten = Cette partie de l’exécution n’est plus enregistrée.
 
 # save = Save as SVG
 save = Enregistrer en SVG
+
+# majority = { $count } of { $of }
+majority = { $count } sur { $of }

@@ -651,3 +651,9 @@ piece = ログの一部としてのメッセージ
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = メッセージは受信ノードの上に置かれ、受信ノードが自分のものと比べるエントリの任期で始まります。緑の記号はこの検査の成功を、赤の記号は失敗を表します。
+
+# phase = Phase
+phase = フェーズ
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = 帯は、直前に起きたことをパネルに並ぶフェーズに区切ります。現在のフェーズは明るく表示されます。

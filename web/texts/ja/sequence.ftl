@@ -16,20 +16,11 @@ times-out = タイムアウト
 # loses-quorum = no quorum
 loses-quorum = クォーラムなし
 
-# votes-for = votes for { $node }
-votes-for = { $node }に投票
-
 # votes = { $votes } of { $of } votes
 votes = { $of }票中{ $votes }票
 
 # leads = { $role } of { $term }
 leads = { $term }の{ $role }
-
-# commits = commits { $value }
-commits = { $value }をコミット
-
-# arrives = { $value } arrives
-arrives = { $value }が到着
 
 # crashes = crashes
 crashes = クラッシュ
@@ -82,14 +73,8 @@ granted = 賛成
 # refused = refused
 refused = 反対
 
-# acknowledged = acknowledged
-acknowledged = 確認応答
-
 # rejected = rejected
 rejected = 拒否
-
-# response = response
-response = 応答
 
 # lost = lost
 lost = 消失
@@ -114,3 +99,6 @@ forgotten = 実行のこの部分は、もう記録に残っていません。
 
 # save = Save as SVG
 save = SVGで保存
+
+# majority = { $count } of { $of }
+majority = { $count }/{ $of }

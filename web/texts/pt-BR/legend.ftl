@@ -651,3 +651,9 @@ piece = Uma mensagem como trecho de log
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = A mensagem espera acima do destinatário e começa com o mandato da entrada que ele deve comparar com a sua. Um sinal verde indica que a verificação passa, e um vermelho, que falha.
+
+# phase = Phase
+phase = Fase
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = As faixas dividem o que aconteceu por último nas fases que o painel lista. A atual aparece destacada.

@@ -16,20 +16,11 @@ times-out = timeout
 # loses-quorum = no quorum
 loses-quorum = sem quórum
 
-# votes-for = votes for { $node }
-votes-for = vota em { $node }
-
 # votes = { $votes } of { $of } votes
 votes = { $votes } de { $of } votos
 
 # leads = { $role } of { $term }
 leads = { $role } do { $term }
-
-# commits = commits { $value }
-commits = efetiva { $value }
-
-# arrives = { $value } arrives
-arrives = chega { $value }
 
 # crashes = crashes
 crashes = cai
@@ -82,14 +73,8 @@ granted = concedido
 # refused = refused
 refused = negado
 
-# acknowledged = acknowledged
-acknowledged = confirmado
-
 # rejected = rejected
 rejected = rejeitado
-
-# response = response
-response = resposta
 
 # lost = lost
 lost = perdido
@@ -117,3 +102,6 @@ forgotten = Esta parte da execução não está mais registrada.
 
 # save = Save as SVG
 save = Salvar como SVG
+
+# majority = { $count } of { $of }
+majority = { $count } de { $of }

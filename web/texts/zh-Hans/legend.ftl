@@ -651,3 +651,9 @@ piece = 作为日志片段的消息
 
 # piece-about = The message waits above its receiver, and begins with the term of the entry that the receiver has to compare with its own. A green sign says that this check succeeds, and a red one that it fails.
 piece-about = 消息停在接收者上方，开头是接收者须与自己的条目比较的那个条目的任期。绿色符号表示检查通过，红色表示失败。
+
+# phase = Phase
+phase = 阶段
+
+# phase-about = The bands divide what has happened last into the phases that the panel lists. The present one is bright.
+phase-about = 色带把最近发生的事情划分为面板中列出的各个阶段。当前阶段会高亮显示。

@@ -16,20 +16,11 @@ times-out = 超时
 # loses-quorum = no quorum
 loses-quorum = 不足法定人数
 
-# votes-for = votes for { $node }
-votes-for = 投给 { $node }
-
 # votes = { $votes } of { $of } votes
 votes = { $votes }/{ $of } 票
 
 # leads = { $role } of { $term }
 leads = { $term } 的{ $role }
-
-# commits = commits { $value }
-commits = 提交 { $value }
-
-# arrives = { $value } arrives
-arrives = { $value } 到达
 
 # crashes = crashes
 crashes = 崩溃
@@ -82,14 +73,8 @@ granted = 同意投票
 # refused = refused
 refused = 拒绝投票
 
-# acknowledged = acknowledged
-acknowledged = 已确认
-
 # rejected = rejected
 rejected = 被拒绝
-
-# response = response
-response = 响应
 
 # lost = lost
 lost = 丢失
@@ -114,3 +99,6 @@ forgotten = 这段运行的记录已不再保留。
 
 # save = Save as SVG
 save = 保存为 SVG
+
+# majority = { $count } of { $of }
+majority = { $count }/{ $of }

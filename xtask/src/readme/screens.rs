@@ -66,6 +66,8 @@ pub(super) const SCREENS: &[(&str, &str, &str)] = &[
         await until('[data-testid=marks]')"),
     ("publishing", "#nodes=5&seed=7&at=493.2850000&view=embed", ""),
     ("questions", "#nodes=5&seed=7", "await elect(); await click('try-put'); await settle(); await click('more-questions')"),
+    ("languages", "#scene=the-leader-dies&pause=2&lang=ja", ""),
+    ("sequence-view", "#nodes=5&seed=4&picture=sequence", "await elect(); await click('try-put'); await settle()"),
     ("homework", "#task=two-crashes", ""),
     ("learning", "#learn", ""),
     ("practice", "#practice=vote1-48213", ""),

@@ -203,6 +203,16 @@ impl Axis {
         self.points.get(self.count_before(events))
     }
 
+    /// The last point before a time and the first one from then on, as far as they are among the first `events` events.
+    pub fn beside(&self, at: Micros, events: u64) -> [Option<&Point>; 2] {
+        let count = self.count_before(events);
+        let next = self
+            .points
+            .partition_point(|point| point.at < at)
+            .min(count);
+        [next.checked_sub(1), (next < count).then_some(next)].map(|place| self.points.get(place?))
+    }
+
     /// The place of an event that the diagram shows.
     pub fn x(&self, event: u64) -> Extent {
         let point = self.last_of(event + 1).or(self.first());

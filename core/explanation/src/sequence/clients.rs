@@ -99,8 +99,9 @@ impl Clients {
             }
             ProgramEvent::Printed(output) => {
                 let Some(outcome) = output.outcome else {
-                    *self.programs.get_mut(&id)? = Some(output.redirection()?);
-                    return None;
+                    let leader = output.redirection()?;
+                    *self.programs.get_mut(&id)? = Some(leader);
+                    return Some((Remark::TurnsTo(leader), Some(leader)));
                 };
                 self.programs.remove(&id)?;
                 let line = output.text.lines().next().unwrap_or_default();

@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId};
-use glassraft_run::{Frame, NodeState};
+use glassraft_run::{Frame, Gist, NodeState};
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Action, LinkChange, Packet, Service};
 
 use super::payload::Payload;
+use crate::narration::Tally;
 
 /// Who has a lane, in the order from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,8 +39,12 @@ pub struct Arrow {
     pub to: Party,
     /// The kind of the message.
     pub content: Content,
-    /// The name that the system or program gives the message; `None` for the messages of the raft crate, and for clients.
+    /// The type that a student's program has given its call of a service.
     pub name: Option<Rc<str>>,
+    /// What was known about a message between two nodes as it left.
+    pub gist: Gist,
+    /// Whether the message has turned out not to matter.
+    pub is_moot: bool,
     /// The event in which the message arrives or is lost; `None` while it is under way.
     pub end: Option<u64>,
     /// Whether the message ends without arriving.
@@ -94,8 +100,6 @@ pub enum Remark {
     TimesOut,
     /// A leader has not heard from a majority.
     LosesQuorum,
-    /// A node votes for this candidate.
-    VotesFor(NodeId),
     /// A candidate receives another vote.
     Votes {
         /// The votes so far.
@@ -105,8 +109,19 @@ pub enum Remark {
     },
     /// A node becomes the leader of this term.
     Leads(u64),
-    /// The leader commits this entry.
-    Commits(Payload),
+    /// A node appends entries to its log.
+    Appends {
+        /// The last of the new entries.
+        entry: LogEntry,
+        /// The number of the new entries that are worth showing.
+        count: usize,
+        /// An entry that they have pushed out.
+        deleted: Option<LogEntry>,
+    },
+    /// The leader commits this entry with a majority, which is `None` for a single voter and for a joint configuration.
+    Commits(LogEntry, Option<Tally>),
+    /// A node applies this entry to its catalog, as the last of one step.
+    Applies(LogEntry),
     /// A leader of the paper's Raft appends this configuration.
     Configures(Rc<Configuration>),
     /// A node of the paper's Raft replaces its log up to this index by a snapshot.
@@ -121,14 +136,12 @@ pub enum Remark {
     Pauses,
     /// A paused process continues.
     Resumes,
-    /// The name of a message, the last entry that it carries, and the number of its other entries.
-    Sends(Option<Rc<str>>, Option<Payload>, u16),
-    /// A message with this entry arrives after a fault has held it up.
-    ArrivesLate(Payload),
     /// A client sends this request.
     Asks(Payload),
     /// A client program sends this command.
     Types(Rc<[String]>),
+    /// A client program repeats its command at this node, to which it has been redirected.
+    TurnsTo(NodeId),
     /// A client begins a watch.
     Watches,
     /// A client learns the outcome of a request, or a watched value.

@@ -6,6 +6,7 @@
 mod axis;
 mod chart;
 mod clients;
+mod entries;
 mod heartbeat;
 mod items;
 mod payload;

@@ -1,13 +1,11 @@
-//! What requests, log entries and messages are about.
+//! What requests and log entries are about.
 
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::{
     CompareResult, Operation, Request, RequestUnion, TargetUnion, TxnRequest,
 };
-use glassraft_run::{Frame, Trace};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet};
 
 use crate::narration::Subject;
 
@@ -44,51 +42,12 @@ impl Payload {
     }
 
     /// What an entry writes; `None` if it writes no value.
-    pub(super) fn of_entry(entry: &LogEntry) -> Option<Self> {
+    pub fn of_entry(entry: &LogEntry) -> Option<Self> {
         let txn = match entry.request().and_then(|asked| asked.operation.as_ref()) {
             Some(Operation::Txn(txn)) => Some(txn),
             _ => None,
         };
         Some(Self::new(Subject::of_entry(entry), txn)).filter(|payload| payload.value.is_some())
-    }
-
-    /// The value that a message carries, as far as the events tell. `step` is the first event of its step.
-    pub(super) fn of_message(
-        trace: &Trace,
-        frame: &Frame,
-        step: u64,
-        packet: &Packet,
-    ) -> Option<Self> {
-        match (packet.kind, packet.label, packet.entries) {
-            (MessageKind::Append, 0, 1..) => {
-                let last = u64::from(packet.index) + u64::from(packet.entries);
-                Self::of_entry(frame.node(packet.from)?.entry(last)?)
-            }
-            // The other systems do not count by the index of the log, but they send a new entry at once.
-            (MessageKind::Append, _, 1) => {
-                let events = trace.since(EventId(step));
-                let trigger = trace.trigger(EventId(step));
-                let same_step = events.take_while(|(id, _)| trace.trigger(*id) == trigger);
-                let mut appended = same_step.filter_map(|(_, event)| match &event.kind {
-                    EventKind::Node {
-                        node,
-                        event: NodeEvent::Appended { entries },
-                    } if *node == packet.from => Some(entries),
-                    _ => None,
-                });
-                match (&appended.next()?[..], appended.next()) {
-                    ([only], None) => Self::of_entry(only),
-                    _ => None,
-                }
-            }
-            (MessageKind::Proposal, 0, 1) => match &trace.get(EventId(step))?.kind {
-                EventKind::Requested { request, .. } => {
-                    Some(Self::of_request(request)).filter(|asked| asked.value.is_some())
-                }
-                _ => None,
-            },
-            _ => None,
-        }
     }
 
     fn new(subject: Subject, txn: Option<&TxnRequest>) -> Self {

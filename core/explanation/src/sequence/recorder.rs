@@ -1,11 +1,12 @@
 //! How the events of a run become a chart.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_maelstrom::line::MessageLine;
-use glassraft_run::{BranchId, Frame, NodeFrame, NodeState, Run, Trace};
+use glassraft_run::{BranchId, Frame, Gist, NodeFrame, NodeState, Run, Trace};
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, ServiceMessage, SystemKind,
 };
@@ -13,12 +14,11 @@ use glassraft_world::{
 use crate::fact::Fact;
 use crate::narration::Tally;
 
-use super::axis::{SLANT_EM, Scale, Step};
+use super::axis::{Extent, SLANT_EM, Scale, Step};
 use super::chart::Chart;
 use super::clients::{Clients, Exchange};
-use super::heartbeat::as_shown;
+use super::entries;
 use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
-use super::payload::Payload;
 use super::routine::{Routine, confirms_query};
 
 /// The number of events between two of the chart's records of which messages are under way.
@@ -30,6 +30,12 @@ const CHIP_EM: f64 = 2.0;
 /// The room that the label of a client's arrow needs beside it, in em.
 const WORD_EM: f64 = 0.7;
 
+/// The most events that are read in order to measure a part of a chart. So many take more than any screen.
+const MAX_MEASURED: usize = 4_000;
+
+/// The room before and after a crash or the like, which often is a phase of its own and then has a title, in em.
+const INCIDENT_ROOM: (f64, f64) = (1.8, 0.8);
+
 const NO_ROOM: (f64, f64) = (0.0, 0.0);
 
 /// A message between two nodes, as long as more can happen to it.
@@ -38,10 +44,8 @@ struct Message {
     step: Step,
     packet: Packet,
     due: Micros,
-    payload: Option<Payload>,
+    gist: Gist,
     is_shown: bool,
-    /// Whether a fault has held the message up.
-    is_late: bool,
     /// The step and the event of the message's arrival.
     arrival: Option<(Step, u64)>,
     /// The hidden request that the message answers, which is shown if this message is.
@@ -81,6 +85,35 @@ impl Recorder {
     pub fn new(branch: BranchId, run: &Run, shows_all: bool) -> Self {
         let oldest = run.frame_after(run.trace().dropped());
         let frame = oldest.unwrap_or_else(|_| run.frame().clone());
+        Self::after(frame, branch, run, shows_all)
+    }
+
+    /// The width of the steps within a period that has begun in a run. `trace` has the run's events, and may go on into its future.
+    pub fn measure(
+        branch: BranchId,
+        run: &Run,
+        trace: &Trace,
+        period: Range<Micros>,
+        shows_all: bool,
+    ) -> Option<Extent> {
+        let earlier = period
+            .start
+            .checked_sub(1)
+            .map_or(0, |before| trace.count_until(before));
+        let mut recorder = Self::after(run.frame_after(earlier).ok()?, branch, run, shows_all);
+        let events = trace.since(EventId(earlier)).take(MAX_MEASURED);
+        for (id, event) in events.take_while(|(_, event)| event.at < period.end) {
+            recorder.record(trace, id, event);
+        }
+        let axis = &recorder.chart.axis;
+        Some(
+            axis.last_of(u64::MAX)?
+                .end()
+                .since(axis.next_after(earlier)?.start()),
+        )
+    }
+
+    fn after(frame: Frame, branch: BranchId, run: &Run, shows_all: bool) -> Self {
         let mut recorder = Self {
             branch,
             shows_all,
@@ -142,6 +175,8 @@ impl Recorder {
         let votes_before = self.votes_of(event.node());
         let fact = Fact::of(trace.system(), event, &self.frame);
         let is_repeated = matches!(fact, Fact::Configured(new) if self.frame.nodes[event.node().index()].configuration == *new);
+        let about_entry = entries::remark(trace.system(), &fact, event.node(), &self.frame);
+        let is_moot = matches!(&event.kind, EventKind::Delivered { packet, .. } if is_moot(trace.system(), packet, &self.frame));
         self.frame.apply(event);
         let exchange = self.clients.exchange(trace.system(), event, &self.frame);
         let asks = |of: &Exchange| !matches!(of.remark, Remark::Hears(_));
@@ -152,17 +187,12 @@ impl Recorder {
                 packet, arrives_at, ..
             } => self.send(trace, step, id, *packet, *arrives_at),
             EventKind::Delivered { sent, packet, .. } => {
-                self.deliver(step, id.0, sent.0);
+                self.deliver(step, id.0, sent.0, is_moot);
                 if packet.kind == MessageKind::VoteResponse && packet.label == 0 {
                     self.count_votes(step, id.0, votes_before);
                 }
             }
             EventKind::Lost { sent, .. } => self.lose(step, id.0, sent.0),
-            EventKind::Rerouted { sent, .. } => {
-                if let Some(message) = self.in_flight.get_mut(&sent.0) {
-                    message.is_late = true;
-                }
-            }
             EventKind::Node {
                 event: NodeEvent::Service(message),
                 ..
@@ -171,10 +201,13 @@ impl Recorder {
                 event: NodeEvent::ServesClients(_),
                 ..
             } => self.show_trigger(trace),
-            EventKind::Node { .. } if !is_repeated => self.node_event(trace, step, id.0, &fact),
+            EventKind::Node { .. } if !is_repeated => {
+                self.node_event(trace, step, id.0, &fact, about_entry);
+            }
             EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
             _ => {}
         }
+        self.complete_gists(step);
         if confirms_query(event) {
             self.show_trigger(trace);
         }
@@ -211,19 +244,26 @@ impl Recorder {
     }
 
     fn note(&mut self, step: Step, event: u64, party: Party, remark: Remark) {
-        self.place(step, event, NO_ROOM, 0);
+        let is_incident = matches!(
+            remark,
+            Remark::Crashes
+                | Remark::Restarts
+                | Remark::Pauses
+                | Remark::Resumes
+                | Remark::Network(_)
+        );
+        self.place(
+            step,
+            event,
+            if is_incident { INCIDENT_ROOM } else { NO_ROOM },
+            0,
+        );
         let note = Note {
             party,
             remark,
             until: None,
         };
         self.chart().notes.insert(event, note);
-    }
-
-    /// Whether a step has made this remark about this party before an event.
-    fn has_noted(&self, step: Step, event: u64, party: Party, remark: &Remark) -> bool {
-        let mut notes = self.chart.notes(step.first..event);
-        notes.any(|(_, note)| note.party == party && note.remark == *remark)
     }
 
     fn send(&mut self, trace: &Trace, step: Step, id: EventId, packet: Packet, due: Micros) {
@@ -235,9 +275,8 @@ impl Recorder {
             step,
             packet,
             due,
-            payload: Payload::of_message(trace, &self.frame, step.first, &packet),
+            gist: self.frame.gist(&packet),
             is_shown: false,
-            is_late: false,
             arrival: None,
             request: None,
         };
@@ -275,21 +314,13 @@ impl Recorder {
         if let Some((arrival, event)) = message.arrival {
             self.place(arrival, event, NO_ROOM, 0);
         }
-        let own_name = (packet.label != 0).then(|| trace.message_type(EventId(sent)));
-        let name: Option<Rc<str>> = own_name.flatten().map(Rc::from);
-        let from = Party::Node(packet.from);
-        if name.is_some() || message.payload.is_some() {
-            let more = packet.entries.saturating_sub(1);
-            let remark = Remark::Sends(name.clone(), message.payload.clone(), more);
-            if !self.has_noted(step, sent, from, &remark) {
-                self.note(step, sent, from, remark);
-            }
-        }
         let arrow = Arrow {
-            from,
+            from: Party::Node(packet.from),
             to: Party::Node(packet.to),
-            content: Content::Packet(as_shown(trace.system(), &packet)),
-            name,
+            content: Content::Packet(packet),
+            name: None,
+            gist: message.gist.clone(),
+            is_moot: false,
             end: message.arrival.map(|(_, event)| event),
             is_lost: false,
         };
@@ -304,7 +335,7 @@ impl Recorder {
         }
     }
 
-    fn deliver(&mut self, step: Step, event: u64, sent: u64) {
+    fn deliver(&mut self, step: Step, event: u64, sent: u64, is_moot: bool) {
         let Some(mut message) = self.in_flight.remove(&sent) else {
             return;
         };
@@ -318,10 +349,8 @@ impl Recorder {
             return;
         }
         self.end_arrow(step, event, sent, NO_ROOM, false);
-        if message.is_late
-            && let Some(payload) = message.payload
-        {
-            self.note(step, event, Party::Node(to), Remark::ArrivesLate(payload));
+        if let Some(arrow) = self.chart().arrows.get_mut(&sent) {
+            arrow.is_moot = is_moot;
         }
     }
 
@@ -360,10 +389,18 @@ impl Recorder {
         }
     }
 
-    fn node_event(&mut self, trace: &Trace, step: Step, id: u64, fact: &Fact<'_>) {
+    fn node_event(
+        &mut self,
+        trace: &Trace,
+        step: Step,
+        id: u64,
+        fact: &Fact<'_>,
+        about_entry: Option<Remark>,
+    ) {
         if fact.changes_node() {
             self.show_trigger(trace);
         }
+
         let node = step.node;
         let lane = self.chart.lanes.get(node.index());
         let before = lane.and_then(|spans| spans.last()).copied();
@@ -371,7 +408,6 @@ impl Recorder {
         let remark = match *fact {
             Fact::TimedOut => Some(Remark::TimesOut),
             Fact::LostQuorum => Some(Remark::LosesQuorum),
-            Fact::Voted { candidate, .. } => Some(Remark::VotesFor(candidate)),
             Fact::Won { term } | Fact::KeptOffice { term } if has_changed => {
                 self.end_count(node, id);
                 Some(Remark::Leads(term))
@@ -379,11 +415,6 @@ impl Recorder {
             Fact::Polled | Fact::Stood { .. } | Fact::Followed { .. } if has_changed => {
                 self.counts.remove(&node);
                 None
-            }
-            // A primary of Redis waits for no majority.
-            Fact::Committed { index, leads: true } if trace.system() != SystemKind::Redis => {
-                let entry = self.frame.node(node).and_then(|leader| leader.entry(index));
-                entry.and_then(Payload::of_entry).map(Remark::Commits)
             }
             Fact::Crashed { .. } if has_changed => {
                 let ran = before.is_some_and(|span| is_running(span.state));
@@ -403,7 +434,7 @@ impl Recorder {
                     .map(|_| Remark::Configures(Rc::clone(configuration)))
             }
             Fact::Started => before.filter(|span| span.stops).map(|_| Remark::Restarts),
-            _ => None,
+            _ => about_entry.and_then(|remark| self.once_in_step(step, remark)),
         };
         // The votes and commits in the table of logs from which the run starts happened before the run, so they are not drawn.
         let cause = trace.get(EventId(id)).and_then(Event::cause);
@@ -411,6 +442,46 @@ impl Recorder {
         if let Some(remark) = remark.filter(|it| !is_loaded || matches!(it, Remark::Leads(_))) {
             self.note(step, id, Party::Node(node), remark);
         }
+    }
+
+    /// A node may send a message before it reports the entry that the message is about.
+    fn complete_gists(&mut self, step: Step) {
+        let is_incomplete = |arrow: &Arrow| {
+            matches!(arrow.content, Content::Packet(packet)
+                if arrow.gist.last_index.is_none() || packet.entries > 0 && arrow.gist.last_entry.is_none())
+        };
+        let of_step = self.chart.arrows.range(step.first..);
+        let incomplete = Vec::from_iter(
+            of_step
+                .filter(|(_, arrow)| is_incomplete(arrow))
+                .map(|(sent, _)| *sent),
+        );
+        for sent in incomplete {
+            if let Some(arrow) = Rc::make_mut(&mut self.chart).arrows.get_mut(&sent)
+                && let Content::Packet(packet) = arrow.content
+            {
+                arrow.gist = self.frame.gist(&packet);
+            }
+        }
+    }
+
+    /// Lets a remark about an applied entry replace that of the same step. A leader needs none beside its commit of that entry.
+    fn once_in_step(&mut self, step: Step, remark: Remark) -> Option<Remark> {
+        let Remark::Applies(applied) = &remark else {
+            return Some(remark);
+        };
+        let notes = &mut self.chart().notes;
+        let own = notes
+            .range(step.first..)
+            .rfind(|(_, note)| note.party == Party::Node(step.node));
+        match own.map(|(event, note)| (*event, &note.remark)) {
+            Some((_, Remark::Commits(entry, _))) if entry == applied => {
+                return None;
+            }
+            Some((earlier, Remark::Applies(_))) => drop(notes.remove(&earlier)),
+            _ => {}
+        }
+        Some(remark)
     }
 
     fn act(&mut self, trace: &Trace, step: Step, id: u64, action: &Action) {
@@ -519,6 +590,8 @@ impl Recorder {
             to,
             content: Content::Client,
             name: None,
+            gist: Gist::default(),
+            is_moot: false,
             end: Some(event),
             is_lost: false,
         };
@@ -537,9 +610,6 @@ impl Recorder {
         let sent_at = step.at;
         let arrives_at = message.arrives_at;
         self.place(step, event, NO_ROOM, arrives_at);
-        if name.is_some() {
-            self.note(step, event, from, Remark::Sends(name.clone(), None, 0));
-        }
         let arrow = Arrow {
             from,
             to,
@@ -548,6 +618,8 @@ impl Recorder {
                 arrives_at,
             },
             name,
+            gist: Gist::default(),
+            is_moot: false,
             end: None,
             is_lost: false,
         };
@@ -565,6 +637,19 @@ impl Recorder {
             self.end_arrow(step, event, sent, NO_ROOM, false);
         }
     }
+}
+
+/// Whether a message that arrives after a frame tells a class nothing, such as a vote for a node that has already won, or the read
+/// with which a member of etcd begins.
+fn is_moot(system: SystemKind, packet: &Packet, frame: &Frame) -> bool {
+    let is_read = matches!(
+        packet.kind,
+        MessageKind::ReadIndex | MessageKind::ReadIndexResponse
+    );
+    if is_read && system == SystemKind::Etcd {
+        return frame.requests.is_empty();
+    }
+    packet.kind.is_response() && !system.is_heartbeat(packet) && frame.news(packet).is_none()
 }
 
 fn is_running(state: NodeState) -> bool {

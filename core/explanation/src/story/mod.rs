@@ -20,7 +20,9 @@ mod write;
 
 pub use look_ahead::{LookAhead, MAX_EVENTS_AHEAD};
 pub use outline::OutlineItem;
-pub use phases::{Ballots, Conflict, Content, Course, Phase, Phases, PlannedStep, Rank, Silence};
+pub use phases::{
+    Ballots, Conflict, Content, Course, CourseStage, Phase, Phases, PlannedStep, Rank, Silence,
+};
 pub use recorded_story::Story;
 pub use remaining_steps::Ahead;
 pub use stage::Stage;

@@ -22,13 +22,13 @@ impl Course {
         let begun = &self.stages[..self.begun];
         let place_of = |story: &Story, line: &Line| {
             let stage = Stage::of(&story.topic, &line.story_event);
-            let by_time = begun.iter().rposition(|(_, first)| *first <= line.event)?;
+            let by_time = begun.iter().rposition(|own| own.first <= line.event)?;
             let own = begun[..=by_time]
                 .iter()
-                .rposition(|(other, _)| *other == stage);
+                .rposition(|other| other.stage == stage);
             Some(own.unwrap_or(by_time))
         };
-        let items = begun.iter().enumerate().map(|(place, (stage, _))| {
+        let items = begun.iter().enumerate().map(|(place, own)| {
             let mut of_each = stories.iter().map(|story| {
                 Vec::from_iter(
                     story
@@ -38,7 +38,7 @@ impl Course {
                 )
             });
             OutlineItem {
-                stage: *stage,
+                stage: own.stage,
                 lines: of_each.find(|lines| !lines.is_empty()).unwrap_or_default(),
                 ahead: Vec::new(),
             }

@@ -3,7 +3,7 @@
 use glassraft_base::{NodeId, Role};
 use glassraft_redis::RedisContents;
 use glassraft_world::orders::RuleChange;
-use glassraft_world::raft_log::Subject;
+use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use super::other_systems::has_own_numbers;
@@ -20,7 +20,53 @@ pub enum News {
     Other,
 }
 
+/// What a frame knows about a message beyond its packet. A picture of the past keeps this in place of the whole frame.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Gist {
+    /// What the message will change when it arrives.
+    pub news: Option<News>,
+    /// The index of the last entry that the message is about, if that is known.
+    pub last_index: Option<u64>,
+    /// The last entry that the message carries, unless its sender's log may have changed since.
+    pub last_entry: Option<LogEntry>,
+    /// Whether the receiver [lacks the previous entry](Frame::lacks_previous_entry).
+    pub lacks_previous: bool,
+}
+
 impl Frame {
+    /// What is known about a message now.
+    #[must_use]
+    pub fn gist(&self, packet: &Packet) -> Gist {
+        Gist {
+            news: self.news(packet),
+            last_index: self.last_entry_in(packet),
+            last_entry: self.sent_entry(packet).cloned(),
+            lacks_previous: self.lacks_previous_entry(packet),
+        }
+    }
+
+    fn sent_entry(&self, packet: &Packet) -> Option<&LogEntry> {
+        if packet.entries == 0 {
+            return None;
+        }
+        let sender = self.node(packet.from)?;
+        let entry = sender.entry(self.last_entry_in(packet)?)?;
+        let term = u64::from(packet.term);
+        (packet.label != 0 || sender.term == term || entry.term() == term).then_some(entry)
+    }
+
+    /// Whether the receiver of an AppendEntries lacks the entry before the new ones, or has another one at its index.
+    #[must_use]
+    pub fn lacks_previous_entry(&self, packet: &Packet) -> bool {
+        let index = u64::from(packet.index);
+        let is_append = packet.kind == MessageKind::Append && packet.label == 0;
+        is_append
+            && self.node(packet.to).is_some_and(|receiver| {
+                index >= receiver.first_index
+                    && receiver.term_at(index) != Some(packet.log_term.into())
+            })
+    }
+
     /// What a message will change when it arrives; `None` if nothing.
     #[must_use]
     pub fn news(&self, packet: &Packet) -> Option<News> {

@@ -42,7 +42,7 @@ pub use answers::{asked_by_command, told_by_program};
 pub use compare::{NodeComparison, compare_nodes};
 pub use exchange::{Asked, Exchange, Failure, Told};
 pub use in_flight::{InFlightMessage, InFlightMessages};
-pub use informative_messages::{News, Votes};
+pub use informative_messages::{Gist, News, Votes};
 pub(super) use key_frames::KeyFrames;
 pub use key_index::KeyIndex;
 pub use lease_timers::{LeaseTimer, LeaseTimers};

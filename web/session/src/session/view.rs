@@ -396,8 +396,8 @@ impl View {
     /// What a learner who reads a lesson alone may now do in the picture, instead of pressing *Next*.
     pub fn invitation(&self) -> Option<Invitation> {
         let lesson = self.throttled.lesson.as_ref()?;
-        let is_drawn = self.picture == ViewKind::Cluster && self.seen_by().is_none();
-        let reads_alone = self.page == PageView::Full && self.question().is_none() && is_drawn;
+        let reads_alone =
+            self.page == PageView::Full && self.question().is_none() && self.seen_by().is_none();
         if reads_alone && lesson.arrived && !lesson.left {
             lesson.invitation
         } else {

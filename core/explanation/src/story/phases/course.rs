@@ -14,27 +14,43 @@ const MAX_PHASES: usize = 64;
 /// The stages that follow an action, up to its outcome or the next action. They are the same at each moment in between.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Course {
-    /// Each stage with the event with which it begins.
-    pub stages: Vec<(Stage, EventId)>,
+    /// The stages in their order.
+    pub stages: Vec<CourseStage>,
     /// How many of the stages have begun.
     pub begun: usize,
+    /// The first time that no longer belongs to the last stage, if that is known.
+    pub ends_at: Option<Micros>,
+}
+
+/// A stage with its beginning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CourseStage {
+    pub stage: Stage,
+    /// The event with which the stage begins.
+    pub first: EventId,
+    /// The time at which the stage begins, which may lie between two events.
+    pub at: Micros,
 }
 
 impl Course {
     /// The stage that has begun last.
     #[must_use]
     pub fn present(&self) -> Option<Stage> {
-        Some(self.stages[self.begun.checked_sub(1)?].0)
+        Some(self.stages[self.begun.checked_sub(1)?].stage)
     }
 
     /// The stages that have yet to begin.
     pub fn coming(&self) -> impl Iterator<Item = Stage> {
-        self.stages[self.begun..].iter().map(|(stage, _)| *stage)
+        self.stages[self.begun..].iter().map(|own| own.stage)
     }
 
-    fn add(&mut self, stage: Stage, first: EventId, has_begun: bool) {
-        if self.stages.last().is_none_or(|(last, _)| *last != stage) {
-            self.stages.push((stage, first));
+    fn add(&mut self, next: CourseStage, has_begun: bool) {
+        if self
+            .stages
+            .last()
+            .is_none_or(|last| last.stage != next.stage)
+        {
+            self.stages.push(next);
             self.begun += usize::from(has_begun);
         }
     }
@@ -91,16 +107,36 @@ impl Phases {
             phases.push(later);
         }
 
-        let mut course = Course::default();
+        let last = phases[phases.len() - 1];
+        let next_phase = self
+            .after(last.events, last.at)
+            .find(counts)
+            .map(|phase| phase.at);
+        let outcome = outcomes
+            .all()
+            .rev()
+            .take_while(|outcome| outcome.events >= last.events)
+            .last();
+        let mut course = Course {
+            ends_at: next_phase
+                .into_iter()
+                .chain(outcome.map(|own| own.at + 1))
+                .min(),
+            ..Course::default()
+        };
         for phase in phases {
             let first = phase.event.unwrap_or(EventId(phase.events));
+            let beginning = |stage, at| CourseStage { stage, first, at };
             let has_begun = phase.has_begun(events, now + 1);
             if matches!(phase.content, Content::Success(_)) {
                 // The commit and the answer share an instant, which belongs to the commit.
-                course.add(Stage::Majority, first, has_begun);
-                course.add(Stage::Answer, first, has_begun && now > phase.at);
+                course.add(beginning(Stage::Majority, phase.at), has_begun);
+                course.add(
+                    beginning(Stage::Answer, phase.at + 1),
+                    has_begun && now > phase.at,
+                );
             } else {
-                course.add(phase.stage, first, has_begun);
+                course.add(beginning(phase.stage, phase.at), has_begun);
             }
         }
         course

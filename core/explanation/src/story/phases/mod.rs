@@ -29,7 +29,7 @@ mod silence;
 mod step;
 mod stills;
 
-pub use course::Course;
+pub use course::{Course, CourseStage};
 pub use phase::{Ballots, Conflict, Content, Phase, Rank, Silence};
 pub use sequence::Phases;
 pub use stills::PlannedStep;

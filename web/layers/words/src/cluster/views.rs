@@ -129,11 +129,6 @@ pub fn can_commit(can_commit: bool) -> &'static str {
     }
 }
 
-/// An entry with more entries before it.
-pub fn and_more(value: &str, more: u16) -> String {
-    format!("{value} +{more}")
-}
-
 pub fn term(voice: Voice, system: SystemKind, term: u64) -> String {
     phrase!(nodes::Term, voice = told(voice, system), term, system).text()
 }

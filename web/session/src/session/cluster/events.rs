@@ -3,9 +3,10 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use glassraft_base::Micros;
 use glassraft_base::etcd_api::Request;
 use glassraft_explanation::narration::{Caption, describe};
-use glassraft_explanation::sequence::Chart;
+use glassraft_explanation::sequence::{Chart, Extent, Recorder};
 use glassraft_explanation::story::Story;
 use glassraft_run::{Asked, EventClass, EventFilter, asked_by_command, event_fields, text};
 use glassraft_world::promises::Verdict;
@@ -193,6 +194,15 @@ impl Events<'_> {
     /// The chart of the active branch. Drop it before the run goes on, or else the next call has to copy it.
     pub fn chart(&self, shows_all: bool) -> Rc<Chart> {
         self.0.caches.chart(&self.0.branches, shows_all)
+    }
+
+    /// The width that a period will have in the chart once it is over.
+    pub fn width_in_chart(&self, period: Range<Micros>, shows_all: bool) -> Option<Extent> {
+        let branches = &self.0.branches;
+        let measure = |trace: &_| {
+            Recorder::measure(branches.active(), branches.run(), trace, period, shows_all)
+        };
+        self.0.playback.with_future_events(branches, measure)
     }
 
     /// The number of events after which a node has done all that it does at once in response to this one.

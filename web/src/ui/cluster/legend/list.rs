@@ -2,13 +2,12 @@
 
 use glassraft_component::component;
 use glassraft_lessons::lesson::ViewKind;
-use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{Piece, help};
 use crate::ui::cluster::views::{
-    marks_of_cluster, marks_of_logs, marks_of_message_shapes, marks_of_nodes, marks_of_sequence,
+    marks_of_cluster, marks_of_logs, marks_of_messages, marks_of_nodes, marks_of_sequence,
 };
 use crate::ui::shared::widgets::{manual_link, phrase_html};
 use crate::words;
@@ -38,8 +37,8 @@ fn without_sample(picture: ViewKind) -> Vec<Mark> {
         M::Views,
     ];
     let own: &[Mark] = match picture {
-        ViewKind::Sequence => &[M::Lane],
-        ViewKind::Logs => &[M::Index, M::Variables, M::NodeMenu, M::ProgramMessage],
+        ViewKind::Sequence => &[M::Lane, M::Phase, M::Value, M::Timer],
+        ViewKind::Logs => &[M::Index, M::Variables, M::NodeMenu],
         ViewKind::Roles => &[M::Station, M::Transition, M::Timer, M::Partition],
         _ => &[
             M::Index,
@@ -60,24 +59,19 @@ fn without_sample(picture: ViewKind) -> Vec<Mark> {
 }
 
 /// The samples of the shapes in a view.
-fn samples(picture: ViewKind, system: SystemKind) -> Vec<(Mark, Html)> {
+fn samples(picture: ViewKind) -> Vec<(Mark, Html)> {
     match picture {
-        ViewKind::Sequence => marks_of_sequence(),
-        ViewKind::Logs => [
-            marks_of_nodes(),
-            marks_of_message_shapes(system),
-            marks_of_logs(),
-        ]
-        .concat(),
-        ViewKind::Roles => [marks_of_nodes(), marks_of_message_shapes(system)].concat(),
-        _ => [marks_of_nodes(), marks_of_cluster()].concat(),
+        ViewKind::Sequence => [marks_of_nodes(), marks_of_messages(), marks_of_sequence()].concat(),
+        ViewKind::Logs => [marks_of_nodes(), marks_of_messages(), marks_of_logs()].concat(),
+        ViewKind::Roles => marks_of_nodes(),
+        _ => [marks_of_nodes(), marks_of_messages(), marks_of_cluster()].concat(),
     }
 }
 
 #[component]
 pub(crate) fn Legend() -> Html {
     let (picture, system) = use_view(|view| (view.picture, view.setup.system));
-    let samples = samples(picture, system);
+    let samples = samples(picture);
     let without_sample = without_sample(picture);
     let item = |mark: &Mark| {
         let shapes = Vec::from_iter(samples.iter().filter(|(of, _)| of == mark).map(|(_, shape)| {
@@ -128,7 +122,7 @@ mod tests {
         ];
         let is_listed = |mark: &Mark| {
             pictures.into_iter().any(|picture| {
-                let drawn = samples(picture, SystemKind::Etcd);
+                let drawn = samples(picture);
                 without_sample(picture).contains(mark) || drawn.iter().any(|(of, _)| of == mark)
             })
         };

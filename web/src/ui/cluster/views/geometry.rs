@@ -64,22 +64,17 @@ impl Point {
 
 /// The points of a hexagon with a corner at the top.
 pub(super) fn hexagon(radius: f64) -> String {
-    corners(6, radius, 0.0)
+    corners(6, radius)
 }
 
 /// The points of a square with a corner at the top.
 pub(super) fn diamond(radius: f64) -> String {
-    corners(4, radius, 0.0)
+    corners(4, radius)
 }
 
-/// A triangle that points up, so that it suggests no direction of travel.
-pub(super) fn triangle(radius: f64) -> String {
-    corners(3, radius, 0.0)
-}
-
-fn corners(count: u32, radius: f64, turned: f64) -> String {
+fn corners(count: u32, radius: f64) -> String {
     let corner = |place: u32| {
-        let angle = turned + TAU * f64::from(place) / f64::from(count);
+        let angle = TAU * f64::from(place) / f64::from(count);
         let (sin, cos) = angle.sin_cos();
         let x = radius * sin;
         let y = -radius * cos;

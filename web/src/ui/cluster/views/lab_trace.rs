@@ -8,8 +8,8 @@ use crate::browser::Size;
 use crate::model::{DisplayState, FigureEntry, Ring};
 use crate::ui::shared::widgets::px;
 
-use super::log_table::{LEFT, PITCH, TOP, draw_entry, framed};
-use super::node_and_message_shapes::node_shape;
+use super::head::small_head;
+use super::log_table::{HEAD, LEFT, PITCH, TOP, draw_entry, framed};
 
 /// The room for a node's term and vote.
 const BALLOT_WIDTH: f64 = 160.0;
@@ -37,7 +37,7 @@ pub(crate) fn trace_logs(moment: &Moment, label: &str) -> Html {
     let rows = moment.rows.iter().enumerate().map(|(node, row)| {
         let cells = row.cells.iter().enumerate().map(draw_cell).collect();
         let parts = [
-            moved(28.0, 0.0, trace_badge(node, row.role, 20.0)),
+            moved(28.0, 0.0, trace_head(node, row.role, HEAD)),
             text("ballot", LEFT, -10.0, &format!("currentTerm {}", row.term)),
             text("ballot", LEFT, 10.0, &format!("votedFor {}", row.vote)),
             moved(BALLOT_WIDTH, 0.0, cells),
@@ -116,18 +116,15 @@ fn draw_cell((column, cell): (usize, &Cell)) -> Html {
     draw_entry((column, &entry))
 }
 
-/// A node's shape and name around the origin.
-pub(super) fn trace_badge(node: usize, role: Role, radius: f64) -> Html {
+/// A node's head around the origin.
+pub(super) fn trace_head(node: usize, role: Role, side: f64) -> Html {
     let state = match role {
         Role::Follower => DisplayState::Up(NodeRole::Follower),
         Role::Candidate => DisplayState::Up(NodeRole::Candidate),
         Role::Leader => DisplayState::Up(NodeRole::Leader),
         Role::Down => DisplayState::Crashed,
     };
-    Html::from_iter([
-        node_shape(state, radius),
-        text("badge-name", 0.0, 0.0, &format!("n{node}")),
-    ])
+    small_head(&format!("n{node}"), state, side)
 }
 
 pub(super) fn moved(x: f64, y: f64, content: Html) -> Html {

@@ -5,21 +5,25 @@ use glassraft_logs::{Fate, Verdict};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::{DisplayState, Figure, FigureEntry, FigureRow, Ring, members_label};
+use crate::model::{Figure, FigureEntry, FigureRow, Ring, members_label};
 use crate::texts;
 use crate::ui::shared::widgets::px;
 
+use super::appearance::term_class;
 use super::entry;
 use super::geometry::{Area, Point};
-use super::node_and_message_shapes::node_shape;
+use super::head::small_head;
 use super::text_width::text_em;
 
 /// The distance between two cells. The figure is drawn in these units, and then scaled to its place.
 pub(super) const PITCH: f64 = 50.0;
 
-/// The room for the indexes above the cells, and for the badges to their left.
+/// The room for the indexes above the cells, and for the heads to their left.
 pub(super) const TOP: f64 = 28.0;
 pub(super) const LEFT: f64 = 64.0;
+
+/// The side of a node's head.
+pub(super) const HEAD: f64 = 45.0;
 
 /// The room for a node's term and vote.
 const BALLOT_WIDTH: f64 = 160.0;
@@ -148,14 +152,15 @@ impl Grid {
             None => html! { <text x={px(LEFT + PITCH / 2.0)} dy="0.36em">{ "?" }</text> },
         };
         let folds = self.shown.windows(2).filter_map(|pair| {
-            let before = pair[0]?;
-if pair[1].is_some() { return None; }
+            let [Some(before), None] = *pair else {
+                return None;
+            };
             row.entry(before)?;
             Some(html! { <text x={px(self.place(before)?.middle().x + PITCH)} dy="0.36em">{ "⋯" }</text> })
         });
         html! {
             <>
-                <g transform="translate(28 0) scale(0.86)">{ badge(row.node, row.state) }</g>
+                <g transform="translate(28 0)">{ small_head(&row.node.to_string(), row.state, HEAD) }</g>
                 { self.snapshot(row) }
                 { log }
                 { for folds }
@@ -239,7 +244,7 @@ fn draw_term(place: Area, term: &str, members: Option<String>) -> Html {
 /// The classes that give an entry its colour and its marks.
 pub(crate) fn entry_classes(entry: &FigureEntry) -> Classes {
     classes!(
-        format!("term-{}", entry.term % 8),
+        term_class(entry.term),
         (!entry.is_committed).then_some("uncommitted"),
         entry.fate.map(fate_class),
         entry.ring.map(|ring| match ring {
@@ -264,15 +269,5 @@ pub(crate) fn verdict_sign(can_win: Verdict) -> (&'static str, &'static str) {
         Verdict::Yes => ("wins", "✓"),
         Verdict::No => ("loses", "✕"),
         Verdict::Unknown => ("may-win", "?"),
-    }
-}
-
-/// A node's shape and name around the origin, with a radius of 24.
-pub(crate) fn badge(node: NodeId, state: DisplayState) -> Html {
-    html! {
-        <>
-            { node_shape(state, 24.0) }
-            <text class="badge-name" dy="0.36em" font-size="21">{ node.to_string() }</text>
-        </>
     }
 }

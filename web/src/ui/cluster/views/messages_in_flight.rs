@@ -272,17 +272,7 @@ pub(super) fn will_be_rejected(frame: &Frame, flight: &InFlightMessage) -> bool 
             && other.packet.to == packet.to
             && frame.carries(&other.packet, packet.index.into())
     };
-    lacks_previous_entry(frame, packet) && !frame.in_flight.iter().any(brings_it)
-}
-
-/// Whether the receiver of an AppendEntries lacks the entry before the new ones, or has another one at its index.
-pub(super) fn lacks_previous_entry(frame: &Frame, packet: &Packet) -> bool {
-    let index = u64::from(packet.index);
-    let is_append = packet.kind == MessageKind::Append && packet.label == 0;
-    is_append
-        && frame.node(packet.to).is_some_and(|receiver| {
-            index >= receiver.first_index && receiver.term_at(index) != Some(packet.log_term.into())
-        })
+    frame.lacks_previous_entry(packet) && !frame.in_flight.iter().any(brings_it)
 }
 
 /// Whether a message acknowledges entries to a leader that counts such replies.

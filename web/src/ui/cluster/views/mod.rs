@@ -4,6 +4,7 @@ mod appearance;
 mod bare_picture;
 mod caption;
 mod caption_delay;
+mod caption_focus;
 mod catalog_controls;
 mod class_vote;
 mod client;
@@ -13,20 +14,21 @@ mod display;
 mod entry;
 mod geometry;
 mod head;
+mod hints;
 mod lab_trace;
 mod layer;
 mod legend_samples;
 mod lesson_focus;
 mod log_table;
 mod logs;
-mod message_button;
+mod message;
 mod messages_in_flight;
 mod movement;
-mod node_and_message_shapes;
 mod node_controls;
 mod practice_question;
 mod roles;
 mod sequence;
+mod shapes;
 mod slots;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod static_html;
@@ -44,14 +46,16 @@ pub(crate) use cluster::meter_of;
 pub(crate) use cluster::{is_mesh, marks_of_cluster};
 pub(crate) use display::DisplayKind;
 pub(crate) use geometry::Area;
+pub(crate) use head::small_head;
 pub(crate) use lab_trace::{trace_indexes, trace_logs};
-pub(crate) use legend_samples::{marks_of_message_shapes, marks_of_nodes};
-pub(crate) use log_table::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
+pub(crate) use legend_samples::marks_of_nodes;
+pub(crate) use log_table::{entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use logs::marks_of_logs;
+pub(crate) use message::marks_of_messages;
 pub(crate) use messages_in_flight::brief_movements;
-pub(crate) use node_and_message_shapes::{hatch, node_shape};
 pub(crate) use practice_question::question_svg;
 pub(crate) use sequence::{OverviewLayout, marks_of_sequence, trace_columns, trace_diagram};
+pub(crate) use shapes::hatch;
 pub(crate) use text_width::text_em;
 
 use glassraft_base::etcd_api::Key;
@@ -184,7 +188,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <Button test_id="reveal" class="reveal" label={texts::knowledge::reveal(node).text()}
                         onclick={store.on_click(SessionCommand::SeeAs(None))}>{ " " }{ icon(LuX) }</Button>
                 } else if is_drawn && shown == ViewKind::Roles {
-                    <RolesPicture {size} {kind} {open_menu} />
+                    <RolesPicture {size} {kind} is_usable=true {open_menu} />
                 } else if is_drawn && shown == ViewKind::Logs {
                     <LogsPicture {size} {kind} is_usable=true shows_all={props.shows_all} on_point={on_point.clone()}
                         {on_entry} {asking} {open_menu} />

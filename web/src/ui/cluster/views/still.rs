@@ -2,7 +2,6 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::story::{Course, Stage};
-use glassraft_lessons::lesson::ViewKind;
 use glassraft_run::{InFlightMessage, News};
 use glassraft_world::{MessageKind, SystemKind};
 
@@ -18,8 +17,7 @@ pub(super) struct Still {
 impl Still {
     /// `None` while the picture moves, between two stills, and in steps that go message by message.
     pub(super) fn of(view: &View, clock: &Clock) -> Option<Self> {
-        let steps_by_phase =
-            !view.playing && view.step_kind.is_none() && view.picture == ViewKind::Cluster;
+        let steps_by_phase = !view.playing && view.step_kind.is_none();
         if !steps_by_phase || !view.setup.system.has_raft_log() || view.why.answer().is_some() {
             return None;
         }

@@ -12,7 +12,7 @@ use crate::browser::{self, Size, use_size};
 use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft, members_label};
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{self, log_table, phrase};
-use crate::ui::cluster::views::{badge, entry_classes, verdict_sign};
+use crate::ui::cluster::views::{entry_classes, small_head, verdict_sign};
 use crate::ui::shared::widgets::px;
 use crate::words::{self, clipped};
 
@@ -239,8 +239,7 @@ fn draw_row(store: &Store, props: &GridProps, row: &FigureRow) -> Html {
     if row.entries.is_none() {
         append = texts::series([log_table::unknown().to_owned(), append]).text();
     }
-    let shape =
-        html! { <svg viewBox="-28 -28 56 56" aria-hidden="true">{ badge(node, row.state) }</svg> };
+    let shape = html! { <svg viewBox="-28 -28 56 56" aria-hidden="true">{ small_head(&node.to_string(), row.state, 52.0) }</svg> };
     let settings = button(0, "badge".into(), log_table::settings(node).text(), shape);
     let plus = html! { <i>{ sign }</i> };
     let last = button(entries.len() + 1, classes!("slot", end), append, plus);

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{LaneNode, LaneStep};
 use crate::texts::{self, Phrase, Voice, numbers, phrase};
-use crate::ui::cluster::views::{hatch, node_shape, text_em};
+use crate::ui::cluster::views::{hatch, small_head, text_em};
 use crate::ui::learn::lessons::{command_html, text_html};
 use crate::ui::shared::widgets::px;
 use crate::words::{self, shortened};
@@ -109,8 +109,7 @@ fn picture(system: SystemKind, step: &LaneStep) -> Html {
         let answer = answer.filter(|entry| entry.node == node.node);
         html! {
             <g transform={format!("translate({} {})", px(place(index)), px(MIDDLE))} class={classes!("lane-node", node.state.name())}>
-                { node_shape(node.state, RADIUS) }
-                <text class="name" dy="0.35em">{ node.node.to_string() }</text>
+                { small_head(&node.node.to_string(), node.state, 2.0 * RADIUS) }
                 { for answer.map(|entry| bubble(entry, index + 1 == step.nodes.len())) }
                 { value(node) }
             </g>

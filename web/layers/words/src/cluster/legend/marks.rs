@@ -185,6 +185,7 @@ marks! {
     Election: "election", election, election_about, Time, Raft, lesson("an-election");
     Milestone: "milestone", milestone, milestone_about, Time, Any, Reading::Manual(ManualPage::Time);
     Lane: "lane", lane, lane_about, Time, Any, Reading::Manual(ManualPage::Views);
+    Phase: "phase", phase, phase_about, Time, Any, Reading::Manual(ManualPage::Views);
     CurrentStep: "current-step", current_step, current_step_about, Time, Any, Reading::Manual(ManualPage::Views);
     Wait: "wait", wait, wait_about, Time, Any, Reading::Manual(ManualPage::Views);
     Transition: "transition", transition, transition_about, Time, WithRoles, lesson("an-election");

@@ -7,14 +7,13 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::ui::cluster::views::client::bubble;
 use crate::ui::cluster::views::geometry::Point;
-use crate::ui::cluster::views::node_and_message_shapes::node_shape;
+use crate::ui::cluster::views::head::small_head;
 use crate::ui::cluster::views::timer_arc::arc;
 use crate::ui::shared::widgets::MeterShape;
 use crate::words::legend::Mark;
 use crate::words::{self, ClientStatus};
 
 use super::log::applied_mark;
-use super::network::marks_of_network;
 
 pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     let count = |class: &'static str| {
@@ -25,7 +24,12 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     let chip = |class: &'static str, text: String| html! { <g {class}>{ rect("box") }<text dy="0.36em" font-size="13">{ text }</text></g> };
     let value = |class: &'static str| html! { <g {class}>{ rect("value-paper") }<text dy="0.36em" font-size="13">{ "a" }</text></g> };
     let entry = |class: &'static str, cover: Option<Html>| html! { <g {class}>{ rect("paper") }{ rect("box") }{ cover }</g> };
-    let mut marks = vec![
+    let wire =
+        |class: &'static str| html! { <path {class} d="M-16 12V-2Q-16-7-11-7H11Q16-7 16-2V12" /> };
+    vec![
+        (Mark::Messages, wire("wire")),
+        (Mark::ChangedLink, wire("wire changed")),
+        (Mark::CutLink, wire("wire cut")),
         (
             Mark::Client,
             bubble(0, &ClientStatus::Waiting(1), Point::default(), 1.0),
@@ -43,7 +47,7 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
         (Mark::SilenceTimer, arc(12.0, 0.6)),
         (
             Mark::Outdated,
-            html! { <g class="outdated">{ node_shape(DisplayState::Up(Role::Leader), 11.0) }</g> },
+            html! { <g class="outdated">{ small_head("", DisplayState::Up(Role::Leader), 32.0) }</g> },
         ),
         (Mark::Votes, count("votes")),
         (Mark::Acknowledgements, count("copies")),
@@ -70,7 +74,5 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
             Mark::Stale,
             html! { <>{ value("value old") }<path class="tag" d="M13-10v9l-9-9z" /></> },
         ),
-    ];
-    marks.extend(marks_of_network());
-    marks
+    ]
 }

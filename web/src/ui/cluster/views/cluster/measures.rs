@@ -3,6 +3,7 @@
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, LEAST_PROJECTED_PX, NARROW_PX, least_font};
 use crate::ui::cluster::views::head::{Details, MIN_MENU_BUTTON_PX};
+use crate::ui::cluster::views::message;
 
 use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, USUAL};
 
@@ -75,8 +76,7 @@ const MESSAGE_FONT_SHARE: f64 = 0.92;
 /// The least font size of a message on a projector, in the smallest letters. The back of the room has to read it while it moves.
 const MIN_PROJECTED_MESSAGE_EM: f64 = 1.125;
 
-/// The height of a message, and the distance between two lanes, as multiples of a message's font size.
-const MESSAGE_HEIGHT_EM: f64 = 1.22;
+/// The distance between two lanes, as a multiple of a message's font size.
 const LANE_PITCH_EM: f64 = 1.34;
 const ROOMY_LANE_PITCH_EM: f64 = 1.6;
 
@@ -313,7 +313,7 @@ impl Measures {
     }
 
     pub(super) fn message_height(&self) -> f64 {
-        self.message * MESSAGE_HEIGHT_EM
+        self.message * message::HEIGHT_EM
     }
 
     pub(super) fn lane_pitch(&self) -> f64 {

@@ -10,30 +10,28 @@
 //! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
 //! | the reasons and repairs of an answer to “Why?” | [`reasons`], [`reason_fitting`] |
-//! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
+//! | the column below a node | [`mod@column`], [`log`], [`row_labels`] |
 //! | the catalog in a column | [`catalog`], [`catalog_footer`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
 //! | wires, messages and clients | [`network`] |
 //! | partitions | [`partition`], [`drag`] |
 //! | what one node knows | [`seen_by_node`] |
-//! | notices and help | [`first_click`], [`invitation`], [`click_cue`], [`node_hint`], [`broken_rules`], [`legend`] |
+//! | notices and help | [`hints`], [`broken_rules`], [`legend`] |
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
 //! | a real cluster | [`member_health`] |
 
 mod broken_rules;
-mod caption_focus;
 
 mod catalog;
 mod catalog_browsing;
 mod catalog_footer;
 mod catalog_table;
 
-mod click_cue;
 mod column;
 mod content;
 mod drag;
 
-mod first_click;
-mod invitation;
+mod hints;
+
 mod layout;
 mod layout_needs;
 mod leases;
@@ -49,8 +47,6 @@ mod meter_counts;
 mod meter_drawing;
 mod meter_replicas;
 mod network;
-
-mod node_hint;
 
 mod partition;
 mod picture;

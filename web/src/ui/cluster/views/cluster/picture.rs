@@ -12,27 +12,26 @@ use yew::prelude::*;
 use crate::model::MenuTarget;
 use crate::session::{LessonView, use_store, use_view};
 use crate::ui::cluster::entry_texts::EntryId;
+use crate::ui::cluster::views::caption_focus::caption_focus;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
 use crate::ui::cluster::views::head::{Head, HeadPlace, TimerRing};
+use crate::ui::cluster::views::hints::HintRoom;
 use crate::ui::cluster::views::layer::layer;
 use crate::ui::cluster::views::lesson_focus::use_named;
-use crate::ui::cluster::views::node_and_message_shapes::hatch;
+use crate::ui::cluster::views::shapes::hatch;
 use crate::ui::cluster::why::{ReasonList, use_answer};
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
 use super::broken_rules::BrokenRulesLabel;
-use super::caption_focus::caption_focus;
 use super::catalog_browsing::{Controls, Scroller, controls_em};
 use super::catalog_footer::CatalogFooter;
 use super::catalog_table::spoken_table;
-use super::click_cue::ClickCue;
 use super::column::{Columns, selection_frame};
 use super::content::{Browsing, Content, Interest};
 
-use super::first_click::FirstClick;
-use super::invitation::InvitationLabel;
+use super::hints::Hints;
 use super::layout::Layout;
 use super::leases::Leases;
 use super::majorities::{TwoMajorities, majorities_of};
@@ -127,11 +126,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                     on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
             }
             <StrayMessages layout={Rc::clone(layout)} />
-            if props.is_usable {
-                <FirstClick layout={Rc::clone(layout)} />
-                <InvitationLabel layout={Rc::clone(layout)} />
-                <ClickCue layout={Rc::clone(layout)} />
-            }
+            if props.is_usable { <Hints layout={Rc::clone(layout)} room={HintRoom { size: layout.size, heads: heads.clone() }} /> }
             <BrokenRulesLabel layout={Rc::clone(layout)} />
         </>
     };

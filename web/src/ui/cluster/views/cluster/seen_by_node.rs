@@ -20,16 +20,16 @@ use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::head::{CardHead, NodeLabel, ring};
+use crate::ui::cluster::views::hints::{ClickCue, HintRoom};
 use crate::ui::cluster::views::lesson_focus::Named;
-use crate::ui::cluster::views::message_button::on_activation;
-use crate::ui::cluster::views::node_and_message_shapes::hatch;
+use crate::ui::cluster::views::message::on_activation;
 use crate::ui::cluster::views::node_controls::NodeControls;
+use crate::ui::cluster::views::shapes::hatch;
 use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::cluster::views::wrapped_text::{LEADING, line, paragraph, widest, wrap};
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::click_cue::ClickCue;
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, NodeContent};
 
@@ -70,6 +70,8 @@ pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> 
     };
     let layout = &content.layout;
     let Size { width, height } = props.size;
+    let own = known.own.node;
+    let heads = Vec::from_iter(layout.head_place(own.index()).map(|place| (own, place)));
     html! {
         <svg class="known" width={px(width)} height={px(height)} viewBox={format!("0 0 {} {}", px(width), px(height))}
             role="group" aria-label={knowledge::noticed(known.own.node).text()}>
@@ -79,7 +81,7 @@ pub(in crate::ui::cluster::views) fn KnownPicture(props: &KnownPictureProps) -> 
             { own_node(&store, &known, alone, content, timer, &props.open_menu) }
             <g>{ for known.peers.iter().filter_map(|other| peer(&store, other, &known, content)) }</g>
             { arrivals(&known, alone, system, layout) }
-            <ClickCue layout={Rc::clone(layout)} />
+            <ClickCue room={HintRoom { size: props.size, heads }} />
         </svg>
     }
 }

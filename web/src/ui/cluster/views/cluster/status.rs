@@ -1,7 +1,6 @@
 //! What the label between a node and its log says: its part in an election, and what is wrong with its machine.
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_explanation::narration::Subject;
 use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::{Conflict, Content, Stage, StoryEvent};
 use glassraft_reasons::Question;
@@ -10,17 +9,13 @@ use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::View;
 use crate::texts::{Phrase, numbers::seconds, phrase, status};
+use crate::ui::cluster::views::caption_focus::deleted_value;
 use crate::ui::cluster::views::timer_arc;
-use crate::words;
-
-use super::caption_focus::deleted_write;
 
 /// Heartbeats are overdue once a node has missed this many.
 const MISSED_HEARTBEATS: u64 = 2;
 /// The time that is left is rounded up to a multiple of this, in µs.
 const ROUNDING_US: Micros = 100_000;
-/// The longest value that a label shows.
-const MAX_VALUE_CHARS: usize = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Status {
@@ -54,8 +49,8 @@ impl Status {
         if let Some(conflict) = shown_conflict(view).filter(|conflict| conflict.node == node.node) {
             return Some(Self::Conflicts(conflict));
         }
-        if let Some(value) = deleted_write(view, node.node).and_then(Subject::value) {
-            return Some(Self::Deleted(words::beginning(value, MAX_VALUE_CHARS)));
+        if let Some(value) = deleted_value(view, node.node) {
+            return Some(Self::Deleted(value));
         }
         let takes_part =
             node.state != NodeState::Removed && view.setup.system != SystemKind::Maelstrom;

@@ -9,7 +9,7 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{STRAY_SHOWN_US, StrayMessage, use_store, use_view};
-use crate::ui::cluster::views::node_and_message_shapes::cross;
+use crate::ui::cluster::views::shapes::cross;
 use crate::ui::cluster::views::text_width::letters;
 use crate::ui::shared::widgets::px;
 use crate::words;

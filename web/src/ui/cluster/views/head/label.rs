@@ -1,5 +1,6 @@
 //! The texts in a head: the node's name in its shape, and its role and term beside or below that.
 
+use glassraft_base::Role;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -114,14 +115,10 @@ impl NodeLabel {
     }
 
     /// Draws the name within the node's shape.
-    pub(crate) fn name(&self, has_crown: bool, head: &HeadPlace) -> Html {
+    pub(crate) fn name(&self, shape: DisplayState, head: &HeadPlace) -> Html {
         let radius = head.radius;
         let font = (NAME_RADII * radius).min(1.6 * radius / bold_em(&self.name));
-        let y = if has_crown {
-            BELOW_CROWN_RADII * radius
-        } else {
-            0.0
-        };
+        let y = name_height(shape, radius);
         html! { <text class="name" font-size={px(font.max(head.least))} y={px(y)} dy="0.36em">{ &self.name }</text> }
     }
 
@@ -138,6 +135,16 @@ impl NodeLabel {
                 { self.term.as_ref().map(|line| line.place.draw(term_classes, &line.text)) }
             </g>
         }
+    }
+}
+
+/// How far below the centre of its shape a name stands.
+pub(super) fn name_height(shape: DisplayState, radius: f64) -> f64 {
+    match shape {
+        DisplayState::Up(Role::Leader) | DisplayState::Paused(Role::Leader) => {
+            BELOW_CROWN_RADII * radius
+        }
+        _ => 0.0,
     }
 }
 

@@ -8,6 +8,7 @@ mod ring;
 
 pub(super) use button::Head;
 pub(super) use label::NodeLabel;
+pub(crate) use parts::small_head;
 pub(super) use parts::{CardHead, node_of_head};
 pub(super) use place::{Corners, Details, Extent, HeadPlace, MIN_MENU_BUTTON_PX};
 pub(super) use ring::{TimerRing, ring};

@@ -1,6 +1,6 @@
 //! Draws the parts of a head, which its node's role fills.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use icondata_lu::LuEllipsis;
 use web_sys::Element;
@@ -8,11 +8,12 @@ use yew::prelude::*;
 
 use crate::model::DisplayState;
 use crate::ui::cluster::views::appearance::NodeAppearance;
-use crate::ui::cluster::views::geometry::Area;
-use crate::ui::cluster::views::node_and_message_shapes::{Crown, crowned_shape};
+use crate::ui::cluster::views::entry::rect;
+use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::shapes::node_shape;
 use crate::ui::shared::widgets::{drawn_icon, px};
 
-use super::label::NodeLabel;
+use super::label::{NodeLabel, name_height};
 use super::place::{Corners, HeadPlace};
 
 /// The space between the outline of the menu's button and the edge of the area that takes its clicks.
@@ -21,8 +22,8 @@ const BUTTON_INSET_PX: f64 = 3.0;
 /// The size of the three dots, as a part of the button's shorter side.
 const DOTS_SHARE: f64 = 0.58;
 
-/// The corners of a diamond reach further than the other shapes, so it is drawn smaller.
-const DIAMOND_SHARE: f64 = 0.91;
+/// The radius of the shape in a small head, as a part of its side.
+const SMALL_RADIUS_SHARE: f64 = 0.42;
 
 /// The parts of a head, each drawn around the centre of its node.
 pub(crate) struct CardHead<'a> {
@@ -48,17 +49,7 @@ impl CardHead<'_> {
 
     /// The node's shape with its name.
     pub(crate) fn node(&self) -> Html {
-        let has_crown = matches!(
-            self.shape,
-            DisplayState::Up(Role::Leader) | DisplayState::Paused(Role::Leader)
-        );
-        let radius = match self.shape {
-            DisplayState::Up(Role::Candidate | Role::PreCandidate) => {
-                DIAMOND_SHARE * self.place.radius
-            }
-            _ => self.place.radius,
-        };
-        html! { <>{ crowned_shape(self.shape, radius, Crown::Inside) }{ self.label.name(has_crown, self.place) }</> }
+        html! { <>{ node_shape(self.shape, self.place.radius) }{ self.label.name(self.shape, self.place) }</> }
     }
 
     /// The role and the term. Screen readers get them from the node.
@@ -123,6 +114,20 @@ impl CardHead<'_> {
             y: area.y - center.y,
             ..area
         }
+    }
+}
+
+/// A square head around the origin that has only a shape and a name, for a node that is no part of a run.
+pub(crate) fn small_head(name: &str, state: DisplayState, side: f64) -> Html {
+    let area = Area::around(Point::default(), side, side);
+    let radius = SMALL_RADIUS_SHARE * side;
+    html! {
+        <g class={classes!("card-head", "small-head", state.name())}>
+            { rect("head-card", area) }{ rect("head-fill", area) }{ node_shape(state, radius) }
+            if !name.is_empty() {
+                <text class="badge-name" font-size={px(radius)} y={px(name_height(state, radius))} dy="0.36em">{ name }</text>
+            }
+        </g>
     }
 }
 

@@ -64,6 +64,7 @@ impl Exchange {
     /// Of several messages, it takes one whose receiver the caption names. It also prefers the last to arrive, so that the rows move once.
     fn under_way(view: &View) -> Option<Self> {
         let frame = &view.frame;
+        let is_at_stop = !view.playing && view.throttled.lesson.is_none();
         let matters = |flight: &&InFlightMessage| {
             let packet = &flight.packet;
             let is_running = frame
@@ -75,7 +76,9 @@ impl Exchange {
                 }
                 _ => frame.news(packet).is_some(),
             };
-            is_running && has_news && is_piece(frame, packet)
+            // A piece that is only just leaving would hide the entry that its sender has appended.
+            let has_left = !is_at_stop || flight.sent_at < view.now;
+            is_running && has_news && has_left && is_piece(frame, packet)
         };
         let mut flights = frame.in_flight.iter().filter(matters).peekable();
         flights.peek()?;

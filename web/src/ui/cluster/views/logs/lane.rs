@@ -10,7 +10,7 @@ const CLEAR: f64 = 0.2;
 
 /// The size of the letter in a message, and the width of its shape, before they are scaled.
 const LETTER_PX: f64 = 11.0;
-const MESSAGE_PX: f64 = 18.0;
+const MESSAGE_PX: f64 = 20.0;
 
 /// A way has this many places to which a message can move aside.
 const PLACES: u8 = 12;

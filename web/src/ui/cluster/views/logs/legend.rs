@@ -12,6 +12,7 @@ use crate::words::legend::Mark;
 
 use super::super::entry::{body, rect};
 use super::super::geometry::Area;
+use super::super::shapes::{cross, cut_mark};
 use super::super::text_width::text_em;
 use super::cells::{bar, flag, triangle};
 use super::fields::Field;
@@ -135,6 +136,11 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
         (
             Mark::Piece,
             html! { <g class="piece term-1">{ rect("piece-body", square(26.0)) }{ letter("t1") }</g> },
+        ),
+        (Mark::Lost, cross(1.0)),
+        (
+            Mark::CutLink,
+            html! { <><path class="link cut" d="M-17 0H17" />{ cut_mark() }</> },
         ),
         (Mark::NextIndex, centred(Sign::Next)),
         (Mark::MatchIndex, centred(Sign::Match)),

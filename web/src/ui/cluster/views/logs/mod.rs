@@ -41,8 +41,9 @@ use super::client::ClientMarks;
 use super::data::Fingerprint;
 use super::display::DisplayKind;
 use super::head::{Head, TimerRing};
+use super::hints::{ClickCue, HintRoom, InvitationLabel};
 use super::lesson_focus::use_named;
-use super::node_and_message_shapes::hatch;
+use super::shapes::hatch;
 
 pub(crate) use legend::marks_of_logs;
 
@@ -153,6 +154,10 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             .iter()
             .map(|node| (node.node, layout.head(node.node))),
     );
+    let room = HintRoom {
+        size,
+        heads: heads.clone(),
+    };
     let centers = Vec::from_iter(heads.iter().map(|(_, place)| place.center));
     let radius = heads.first().map_or(0.0, |(_, place)| place.radius);
     html! {
@@ -178,6 +183,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             <>{ majorities::draw(&layout) }</>
             { legend::draw(&layout) }
             { card::draw(&layout) }
+            if props.is_usable { <InvitationLabel room={room.clone()} /><ClickCue {room} /> }
         </svg>
     }
 }

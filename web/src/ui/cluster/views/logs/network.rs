@@ -7,17 +7,17 @@ use glassraft_run::LostMessage;
 use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
-use crate::model::{MenuTarget, MessageFlag, as_shown};
+use crate::model::{MenuTarget, MessageFlag};
 use crate::session::{use_traffic, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::super::geometry::Point;
-use super::super::message_button::MessageButton;
+use super::super::message::{Look, MessageButton, Shape, arrowhead, use_labels, width_em};
 use super::super::messages_in_flight::{MovingMessage, moving};
 use super::super::movement::use_time_of;
-use super::super::node_and_message_shapes::{cross, cut_mark, flag_shape, message_shape};
+use super::super::shapes::{cross, cut_mark};
 use super::lane::Lane;
 use super::layout::Layout;
 
@@ -157,6 +157,7 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     let paused = use_view(|view| !view.playing);
     messages.retain(|it| !it.is_waiting);
     messages.retain(|it| it.packet.from.index().max(it.packet.to.index()) < lane.rows);
+    let labels = use_labels(messages.clone(), false);
     let now = use_time_of(messages.iter().map(|it| it.passage).collect());
     let mut places = Vec::new();
     for message in &messages {
@@ -170,20 +171,29 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         ));
     }
     let marks = messages.into_iter().enumerate().map(|(number, message)| {
-        let MovingMessage { sent, packet, flag, .. } = message;
+        let MovingMessage {
+            sent, packet, flag, ..
+        } = message;
         let Packet { from, to, .. } = packet;
         let Point { x, y } = places[number];
-        let class = classes!(
-            (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
-            (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
+        // Where a way has no room for all of its messages, they form a pile, of which only the top one has a sign.
+        let is_covered = paused && lane.is_crowded(places[number], &places[number + 1..]);
+        let shape = shape(
+            &message,
+            labels[number].look,
+            is_covered,
+            lane.heights.least,
         );
-        let open_menu = props.open_menu.clone();
-        let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed) && props.piece != Some(packet);
+        let button = MessageButton::new(&message, props.on_point.clone(), props.open_menu.clone());
+        let has_way = message.news.is_some()
+            && !message.is_aside
+            && flag != Some(MessageFlag::Doomed)
+            && props.piece != Some(packet);
         html! {
-            <g key={sent.0} {class}>
+            <g key={sent.0}>
                 if has_way { <path class="way" d={lane.path(from, to)} /> }
                 <g transform={format!("translate({x:.1} {y:.1})")}>
-                    <Shape button={MessageButton::new(&message, props.on_point.clone(), open_menu)} scale={lane.scale()} />
+                    <Flight {button} {shape} scale={lane.scale()} />
                 </g>
             </g>
         }
@@ -191,35 +201,52 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     html! { <g class="messages">{ for marks }</g> }
 }
 
+/// The arrow of a message, which the lane leaves room for one sign; `None` if the message is drawn without a label.
+fn shape(message: &MovingMessage, look: Look, is_covered: bool, font: f64) -> Option<Shape> {
+    let is_quiet = look == Look::Heartbeat || !message.is_notable() || message.is_aside;
+    if is_quiet && !message.is_tampered_with() {
+        return None;
+    }
+    let is_reply = message.packet.kind.is_response();
+    let flag = message.flag.filter(|own| *own != MessageFlag::Doomed);
+    let sign = if is_covered || flag.is_some() {
+        ""
+    } else {
+        look.sign(is_reply)
+    };
+    Some(Shape {
+        flag,
+        width: width_em("✓", None).max(width_em("", flag)) * font,
+        ..Shape::around(sign.to_owned(), look, is_reply, font)
+    })
+}
+
 #[derive(PartialEq, Properties)]
-struct ShapeProps {
+struct FlightProps {
     button: MessageButton,
+    shape: Option<Shape>,
     scale: f64,
 }
 
-/// The shape of a message, or the cross of a lost one.
+/// A message, or the cross of a lost one.
 #[component]
-fn Shape(props: &ShapeProps) -> Html {
-    let ShapeProps { button, scale } = props;
-    let (system, voice, is_paused) =
-        use_view(|view| (view.setup.system, view.voice, !view.playing));
-    let shape = match button.lost {
-        Some(_) => cross(*scale),
-        None => message_shape(&as_shown(system, &button.packet), *scale),
+fn Flight(props: &FlightProps) -> Html {
+    let FlightProps {
+        button,
+        shape,
+        scale,
+    } = props;
+    let (voice, is_paused) = use_view(|view| (view.voice, !view.playing));
+    let (mut class, drawn) = match shape {
+        _ if button.lost.is_some() => (Classes::new(), cross(*scale)),
+        Some(arrow) => (arrow.classes(), arrow.draw()),
+        None => (button.quiet_classes(), arrowhead(*scale)),
     };
-    let flag = button.flag.filter(|flag| *flag != MessageFlag::Doomed);
-    let content = html! {
-        <>
-            <circle class="reach" r={px((15.0 * scale).max(14.0))} />
-            <g aria-hidden="true">{ shape }</g>
-            { flag.map(|shown| flag_shape(shown, *scale)) }
-        </>
-    };
-    let name = words::views::message_name(voice, &button.packet);
-    let is_routine = !button.is_notable && system.is_heartbeat(&button.packet);
+    class.push((button.flag == Some(MessageFlag::Doomed)).then_some("doomed"));
+    let content = html! { <><circle class="reach" r={px((15.0 * scale).max(14.0))} /><g aria-hidden="true">{ drawn }</g></> };
     button.draw(
-        name,
-        classes!(is_routine.then_some("routine")),
+        words::views::message_name(voice, &button.packet),
+        class,
         is_paused,
         content,
     )

@@ -67,7 +67,8 @@ pub(super) fn Piece(props: &PieceProps) -> Html {
     html! {
         <g class={classes!("piece", colour, (packet.kind == MessageKind::VoteRequest).then_some("asks-vote"))} data-testid="piece"
             data-route={format!("{} {}", packet.from, packet.to)} font-size={px(layout.log_font)} aria-hidden="true">
-            <path class="piece-wire" d={wire} />
+            // On its way, the wire would strike through the rows that the piece passes.
+            if part >= 1.0 { <path class="piece-wire" d={wire} /> }
             <g transform={format!("translate(0 {y:.1})")}>{ rect("piece-body", outline) }{ content }</g>
             if has_result && let Some(result) = comparison { { verdict(layout, &packet, result, lane + outline.bottom()) } }
         </g>

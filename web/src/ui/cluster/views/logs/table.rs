@@ -17,11 +17,12 @@ use crate::ui::shared::widgets::px;
 use crate::words::{ListedKey, distinct_labels, readable};
 
 use super::super::appearance::{NodeAppearance, is_outdated, role, state_class};
+use super::super::caption_focus::deleted_value;
 use super::super::data::more_keys;
 use super::super::entry::rect;
 use super::super::geometry::Area;
 use super::super::head::Details;
-use super::super::message_button::on_activation;
+use super::super::message::on_activation;
 use super::super::text_width::{letters, text_em};
 use super::super::value::Value;
 use super::super::wrapped_text::line;
@@ -43,6 +44,8 @@ pub(super) struct Marked {
     asked_about: Vec<(NodeId, u64)>,
     /// The nodes that the caption names.
     named: Vec<NodeId>,
+    /// The values of which the caption says that these nodes have deleted them.
+    deleted: Vec<(NodeId, String)>,
     mishaps: Vec<Mishap>,
 }
 
@@ -55,6 +58,12 @@ impl Marked {
                 .map(|answer| answer.entries.clone())
                 .unwrap_or_default(),
             named: view.named_nodes(),
+            deleted: view
+                .frame
+                .nodes
+                .iter()
+                .filter_map(|own| Some((own.node, deleted_value(view, own.node)?)))
+                .collect(),
             mishaps: view.frame.mishaps().cloned().collect(),
         }
     }
@@ -86,7 +95,7 @@ pub(super) fn draw(
                     role="img" aria-label={spoken_row::row(layout, node)}>
                     <g>{ for fields }</g>
                     { cells::draw(layout, node, &marked.asked_about, mishap, on_entry) }
-                    <>{ note(layout, node) }</>
+                    <>{ note(layout, node, marked) }</>
                 </g>
                 <>{ selector(layout, node, on_select) }</>
             </g>
@@ -288,15 +297,21 @@ fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) ->
     }
 }
 
-/// The state of a node in a word after its log, unless it is a usual one, its head names it, or it has no room.
-fn note(layout: &Layout, node: &NodeFrame) -> Option<Html> {
+/// The state of a node in a word, unless it is a usual one or its head names it.
+fn unusual_state(layout: &Layout, node: &NodeFrame) -> Option<String> {
     let look = NodeAppearance::of(&layout.frame, node);
     let is_usual =
         matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated;
-    if is_usual || layout.head(node.node).details == Details::Beside {
-        return None;
-    }
-    let word = role(&look, layout.voice, layout.system);
+    (!is_usual && layout.head(node.node).details != Details::Beside)
+        .then(|| role(&look, layout.voice, layout.system))
+}
+
+/// What a node has just deleted, or else its state, if there is room after its log.
+fn note(layout: &Layout, node: &NodeFrame, marked: &Marked) -> Option<Html> {
+    let (class, word) = match marked.deleted.iter().find(|(own, _)| *own == node.node) {
+        Some((_, value)) => ("deleted", texts::status::deleted(value).text()),
+        None => ("state", unusual_state(layout, node)?),
+    };
     let compared = layout
         .focus
         .compared
@@ -314,7 +329,7 @@ fn note(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     };
     let x = left + taken + font * 0.45;
     (x + text_em(&word) * font <= layout.log_right).then(|| {
-        html! { <text class="state start" x={px(x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
+        html! { <text class={classes!(class, "start")} x={px(x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
     })
 }
 

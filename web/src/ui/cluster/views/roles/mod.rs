@@ -17,6 +17,7 @@ use crate::ui::shared::widgets::px;
 use crate::words::roles::station;
 
 use super::display::{DisplayKind, least_font};
+use super::hints::{ClickCue, HintRoom, InvitationLabel};
 use super::wrapped_text::{line, paragraph};
 use layout::{Arrow, Diagram, Place};
 use token::Token;
@@ -25,6 +26,9 @@ use token::Token;
 pub(super) struct RolesPictureProps {
     pub(super) size: Size,
     pub(super) kind: DisplayKind,
+    /// Whether the picture takes clicks, unlike a picture in a file.
+    #[prop_or_default]
+    pub(super) is_usable: bool,
     #[prop_or_default]
     pub(super) open_menu: Callback<MenuTarget>,
 }
@@ -87,7 +91,7 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
             .iter()
             .map(|(node, at)| (*node, last(*node).map_or(*at, |it| it.to))),
     );
-    let tokens = standing.iter().map(|&(node, at)| {
+    let heads = Vec::from_iter(standing.iter().map(|&(node, at)| {
         let beside = || standing.iter().filter(|(_, other)| *other == at);
         let place = diagram.head(
             at,
@@ -95,6 +99,13 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
             beside().count(),
             least,
         );
+        (node, place)
+    }));
+    let room = HintRoom {
+        size,
+        heads: heads.clone(),
+    };
+    let tokens = heads.into_iter().map(|(node, place)| {
         let taken = last(node).and_then(|it| {
             diagram
                 .arrows
@@ -113,6 +124,7 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
             // An unusual arrow comes last, and passes behind the labels of the others.
             <g>{ for diagram.arrows.iter().rev().map(|each| arrow(each, diagram.font)) }</g>
             <g>{ for tokens }</g>
+            if props.is_usable { <InvitationLabel room={room.clone()} /><ClickCue {room} /> }
         </svg>
     }
 }

@@ -13,7 +13,7 @@ use crate::session::use_view;
 use crate::texts;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::head::{Head, HeadPlace, TimerRing};
-use crate::ui::cluster::views::node_and_message_shapes::cross;
+use crate::ui::cluster::views::shapes::cross;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TokenProps {

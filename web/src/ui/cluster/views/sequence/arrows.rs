@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{Store, use_store};
 use crate::texts::{self, Voice};
+use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::shared::widgets::px;
 
@@ -16,6 +17,8 @@ use super::figures::{End, Line};
 pub(super) struct Usable {
     /// Called with the event to go to.
     pub(super) on_pick: Callback<u64>,
+    /// Called with the entry that the user clicks.
+    pub(super) on_entry: Callback<EntryId>,
     pub(super) voice: Voice,
     pub(super) language: &'static str,
 }
@@ -72,6 +75,7 @@ pub(super) fn ArrowFigure(props: &ArrowProps) -> Html {
         name,
         line.is_outside_raft.then_some("outside-raft"),
         line.is_current.then_some("current"),
+        line.is_pale.then_some("pale"),
         is_selected.then_some("selected")
     );
     let shape = shape(

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use glassraft_base::Micros;
-use glassraft_explanation::sequence::{Chart, Extent, Scale};
+use glassraft_explanation::sequence::{Chart, Extent, Scale, WAIT_EM};
 
 use crate::session::LessonView;
 
@@ -18,10 +18,13 @@ const NOW_AT: f64 = 0.62;
 /// A lesson shows earlier steps too, if that shrinks the diagram no further than this.
 const COMFORTABLE: f64 = 0.6;
 
-/// A short lesson is stretched at most this much.
-const WIDEST: f64 = 1.8;
+/// A short lesson or course is stretched at most this much.
+const WIDEST: f64 = 2.4;
 
-const NATURAL: Scale = Scale {
+/// A course that would have to shrink further than this keeps its natural size, and scrolls.
+const TIGHTEST_COURSE: f64 = 0.4;
+
+pub(super) const NATURAL: Scale = Scale {
     elastic: 1.0,
     fixed: 1.0,
 };
@@ -48,12 +51,13 @@ pub(super) struct Camera {
 }
 
 impl Camera {
+    /// If a course has begun at the time `since`, the diagram stays at its beginning for as long as the shown moment is in sight.
     pub(super) fn new(
         chart: &Chart,
         layout: &Layout,
         scale: Scale,
-        now: Moment,
-        end: Moment,
+        [now, end]: [Moment; 2],
+        since: Option<Micros>,
     ) -> Self {
         let axis = &chart.axis;
         let em = layout.em;
@@ -73,11 +77,24 @@ impl Camera {
             _ => end_x,
         };
         let first = axis.first().map_or(0.0, |point| px(point.start())) - MARGINS_EM.0 * em;
-        let furthest = (end_x + MARGINS_EM.1 * em - layout.width()).max(first);
-        let wanted = if now == end {
-            furthest
-        } else {
-            now_x - NOW_AT * layout.width()
+        let anchor = since.and_then(|at| {
+            let [before, beginning] = axis.beside(at, end.events);
+            let start = px(beginning?.start());
+            // The last step of the course before stays out of sight.
+            let clear = before.map_or(f64::MIN, |point| px(point.x).midpoint(start));
+            Some(clear.max(start - MARGINS_EM.0 * em))
+        });
+        let least = anchor.unwrap_or(first);
+        // The last step needs room for its entry, whereas a wait or a message under way needs little.
+        let right_edge = |events: u64, x: f64| {
+            let step = axis.last_of(events).map_or(0.0, |point| px(point.x));
+            (step + MARGINS_EM.1 * em).max(x + em)
+        };
+        let furthest = (right_edge(end.events, end_x) - layout.width()).max(least);
+        let wanted = match anchor {
+            Some(left) if right_edge(now.events, now_x) <= left + layout.width() => left,
+            _ if now == end => furthest,
+            _ => now_x - NOW_AT * layout.width(),
         };
         Self {
             scale,
@@ -85,16 +102,27 @@ impl Camera {
             end: end_x,
             waiting,
             reach: first..furthest,
-            following: wanted.clamp(first, furthest),
+            following: wanted.clamp(least, furthest),
         }
     }
 }
 
-/// The scale at which the width has room for what happens between a lesson's previous pause and its current one.
-pub(super) fn scale(chart: &Chart, layout: &Layout, lesson: Option<&LessonView>) -> Scale {
-    let Some(lesson) = lesson else {
+/// The scale at which a course of this width, and the wait after it, fill the diagram.
+pub(super) fn scale_of_course(width: Extent, layout: &Layout) -> Scale {
+    let room = layout.width() / layout.em - MARGINS_EM.0 - width.fixed - 1.0;
+    // Before the time after the last step becomes a wait, it stretches like that between two steps.
+    let elastic = ((room - WAIT_EM) / width.elastic.max(1.0)).min(room / (width.elastic + WAIT_EM));
+    if elastic < TIGHTEST_COURSE {
         return NATURAL;
-    };
+    }
+    Scale {
+        elastic: elastic.min(WIDEST),
+        fixed: 1.0,
+    }
+}
+
+/// The scale at which the width has room for what happens between a lesson's previous pause and its current one.
+pub(super) fn scale_of_lesson(chart: &Chart, layout: &Layout, lesson: &LessonView) -> Scale {
     let pause = lesson.pauses[lesson.current];
     let axis = &chart.axis;
     let Some(last) = axis.last_of(pause.position.events) else {

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{SessionCommand, Store};
+use crate::session::{SessionCommand, Store, WhyCommand};
+use crate::ui::cluster::entry_texts::EntryId;
 
 use super::camera::Scroll;
 use super::figures::{Drawing, End};
@@ -36,6 +37,7 @@ pub(super) struct Hands {
 #[derive(Clone)]
 pub(super) struct Controls {
     pub(super) on_pick: Callback<u64>,
+    pub(super) on_entry: Callback<EntryId>,
     pub(super) on_return: Callback<MouseEvent>,
     pub(super) onwheel: Callback<WheelEvent>,
     pub(super) onpointerdown: Callback<PointerEvent>,
@@ -58,6 +60,13 @@ impl Controls {
                 page.send(SessionCommand::GoTo(moment_of(&page, event)));
             }
         });
+        let asking = Rc::clone(hands);
+        let ask = store.on(|entry: EntryId| WhyCommand::Ask(entry.question()));
+        let on_entry = Callback::from(move |entry| {
+            if !asking.borrow().has_dragged {
+                ask.emit(entry);
+            }
+        });
         let on_key = handler(hands, redraw, |state, event: &KeyboardEvent| {
             state.press(event)
         });
@@ -67,6 +76,7 @@ impl Controls {
         let takes_vertical = store.view().page != PageView::Embedded;
         Self {
             on_pick,
+            on_entry,
             on_return: handler(hands, redraw, |state, _| {
                 state.scroll.release();
                 true

@@ -2,20 +2,25 @@
 
 use std::ops::Range;
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::Micros;
 use glassraft_explanation::sequence::Party;
+use glassraft_explanation::story::Stage;
 use glassraft_run::NodeState;
 
 use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::message::Shape;
 
+use super::label_placement::Room;
+use super::labels::Label;
 use super::wording::Tone;
 
-/// The letters of a band's label, as a part of the others.
+/// The letters of a phase's title and of a wait's length, as a part of the others.
 pub(super) const BAND_LETTERS: f64 = 0.9;
 
 /// The visible part of the diagram, without what moves between two events.
 #[derive(Default)]
 pub(super) struct Drawing {
+    pub(super) phases: Vec<PhaseBand>,
     pub(super) bands: Vec<Band>,
     pub(super) stretches: Vec<Stretch>,
     /// The last stretch of each lane, which grows to the end of the diagram.
@@ -23,18 +28,25 @@ pub(super) struct Drawing {
     pub(super) lines: Vec<Line>,
     /// The messages that are under way at the end of the diagram, each with the whole way that it has to go.
     pub(super) flying: Vec<Line>,
-    /// The number of the oldest messages for which there is no room.
-    pub(super) left_out: usize,
     pub(super) signs: Vec<Sign>,
-    /// The terms of the nodes at the left edge.
-    pub(super) first_terms: Vec<(NodeId, u64)>,
     pub(super) labels: Vec<Label>,
+    /// The labels of the messages under way, each with the event that has sent it. They move, and take what `room` is left.
+    pub(super) flying_labels: Vec<(u64, Shape)>,
+    pub(super) room: Room,
     /// Where the current step has happened.
     pub(super) ring: Option<Point>,
     /// The events other than messages that a screen reader tells, and where they are.
     pub(super) told: Vec<(u64, Point)>,
-    /// The names of the visible messages, by ascending tone.
-    pub(super) names: Vec<(Tone, String)>,
+}
+
+/// The part of the diagram that belongs to a phase.
+pub(super) struct PhaseBand {
+    pub(super) stage: Stage,
+    pub(super) since: Micros,
+    pub(super) x: Range<f64>,
+    pub(super) is_present: bool,
+    /// The middle of the title; `None` if it has no room.
+    pub(super) title: Option<Point>,
 }
 
 /// A long wait.
@@ -55,6 +67,7 @@ pub(super) struct Stretch {
     pub(super) since: u64,
     /// The state of the lane's node; `None` for a client or a service.
     pub(super) state: Option<NodeState>,
+    pub(super) term: u64,
     pub(super) x: Range<f64>,
     pub(super) y: f64,
 }
@@ -70,6 +83,8 @@ pub(super) struct Line {
     pub(super) is_outside_raft: bool,
     pub(super) end: End,
     pub(super) is_current: bool,
+    /// Whether the message does not matter, or not at the shown moment.
+    pub(super) is_pale: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,26 +112,8 @@ pub(super) enum SignKind {
     Network { is_cut: bool },
 }
 
-pub(super) struct Label {
-    pub(super) event: u64,
-    pub(super) text: String,
-    pub(super) class: &'static str,
-    /// The middle of the label.
-    pub(super) at: Point,
-}
-
 /// The width of a term's chip of this height.
 pub(super) fn chip_width(term: u64, height: f64) -> f64 {
     let digits = term.checked_ilog10().unwrap_or(0) + 1;
     height * (0.55 + 0.45 * f64::from(digits.min(2)))
-}
-
-impl Drawing {
-    /// Adds the name of a visible message, unless it is there.
-    pub(super) fn name(&mut self, tone: Tone, name: String) {
-        let entry = (tone, name);
-        if let Err(place) = self.names.binary_search(&entry) {
-            self.names.insert(place, entry);
-        }
-    }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::texts::sequence;
 use crate::ui::cluster::views::geometry::Point;
-use crate::ui::cluster::views::lab_trace::{moved, path, text, trace_badge};
+use crate::ui::cluster::views::lab_trace::{moved, path, text, trace_head};
 use crate::ui::shared::widgets::px;
 
 use super::arrows::shape;
@@ -107,17 +107,17 @@ pub(crate) fn trace_diagram(
     );
     let labels = moment.arrows.iter();
     above.extend(labels.filter_map(|each| label(each, moment.columns.len() as f64, pitch)));
-    let badges = moment.rows.iter().enumerate().map(|(node, row)| {
+    let heads = moment.rows.iter().enumerate().map(|(node, row)| {
         moved(
             21.0,
             y(node as f64, pitch),
-            trace_badge(node, row.role, 15.0),
+            trace_head(node, row.role, 38.0),
         )
     });
     below.append(&mut above);
     html! {
         <svg class="sequence" width={px(width)} height={px(height)} role="img" aria-label={sequence::label()} data-testid="trace-diagram">
-            { badges.collect::<Html>() }
+            { heads.collect::<Html>() }
             <svg x={px(LEFT)} width={px((width - LEFT).max(0.0))}>{ Html::from_iter(below) }</svg>
         </svg>
     }

@@ -1,32 +1,23 @@
 //! Where labels stand, so that none covers another, and as few arrows as possible cross them.
 
-use std::ops::Range;
-
 use crate::ui::cluster::views::geometry::{Area, Point};
-use crate::ui::cluster::views::text_width::{bold_em, text_em};
 
-/// The height of a label, and the room on each of its sides, in em.
-const HEIGHT_EM: f64 = 1.15;
-const PADDING_EM: f64 = 0.2;
+/// The least space between two labels, in px.
+const GAP_PX: f64 = 2.0;
+
+/// The parts of the space between two lanes at which a message's label can stand, the best first.
+const BETWEEN_LANES: [f64; 3] = [0.5, 0.3, 0.7];
+
+/// How far a message's label can move to the side, as a part of its width. It still touches its arrow.
+const ON_ARROW: [f64; 3] = [0.0, 0.42, -0.42];
 
 /// The room that is left for labels.
+#[derive(Clone, Default)]
 pub(super) struct Room {
-    /// A label outside of these ranges would be cut off.
-    bounds: (Range<f64>, Range<f64>),
+    /// A label outside of this area would be cut off.
+    bounds: Area,
     taken: Vec<Area>,
     arrows: Vec<(Point, Point)>,
-}
-
-/// Where a label should stand, and how it is set.
-pub(super) struct LabelRequest<'a> {
-    pub(super) x: f64,
-    /// The heights at which the label can stand, the best first.
-    pub(super) rows: &'a [f64],
-    pub(super) font: f64,
-    pub(super) is_bold: bool,
-    pub(super) side: Side,
-    /// The number of arrows that may cross the label.
-    pub(super) max_crossings: usize,
 }
 
 /// How far a label can stand from its place.
@@ -40,8 +31,44 @@ pub(super) enum Side {
     Right,
 }
 
+impl Side {
+    /// The middles that a label of this width can have in some rows, the best first.
+    pub(super) fn places(self, x: f64, rows: &[f64], width: f64, em: f64) -> Vec<Point> {
+        let aside = (width / 2.0 - em * 0.5).max(em * 0.5);
+        let clear = width / 2.0 + em;
+        let shifts: &[f64] = match self {
+            Self::Middle => &[0.0],
+            Self::Near => &[0.0, aside, -aside],
+            Self::Any => &[0.0, aside, -aside, clear, -clear],
+            Self::Right => &[aside, clear, 0.0, -aside],
+        };
+        shifts
+            .iter()
+            .flat_map(|shift| rows.iter().map(move |y| Point::new(x + shift, *y)))
+            .collect()
+    }
+}
+
+/// The middles that a label of this width can have on an arrow, the best first. The arrow has come as far as `tip`, and leads to the
+/// height `goal` across lanes that are `pitch` apart.
+pub(super) fn on_arrow(from: Point, tip: Point, goal: f64, pitch: f64, width: f64) -> Vec<Point> {
+    let way = (goal - from.y).abs().max(1.0);
+    let reached = (tip.y - from.y).abs().max(1.0);
+    let spaces = (way / pitch).round().max(1.0);
+    let passed = (0..).map(f64::from).take_while(|space| *space < spaces);
+    let parts = BETWEEN_LANES
+        .into_iter()
+        .flat_map(|part| passed.clone().map(move |space| (space + part) / spaces));
+    let points = parts
+        .chain([0.9, 1.0])
+        .map(|part| from.toward(tip, (part * way / reached).min(1.0)));
+    points
+        .flat_map(|at| ON_ARROW.map(|shift| Point::new(at.x + shift * width, at.y)))
+        .collect()
+}
+
 impl Room {
-    pub(super) fn new(bounds: (Range<f64>, Range<f64>), arrows: Vec<(Point, Point)>) -> Self {
+    pub(super) fn new(bounds: Area, arrows: Vec<(Point, Point)>) -> Self {
         Self {
             bounds,
             taken: Vec::new(),
@@ -50,49 +77,36 @@ impl Room {
     }
 
     pub(super) fn take(&mut self, middle: Point, width: f64, height: f64) {
-        self.taken.push(Area::around(middle, width, height));
+        self.taken
+            .push(Area::around(middle, width + GAP_PX, height));
     }
 
-    /// Takes the best free place for a text, and returns its middle.
-    pub(super) fn place(&mut self, text: &str, request: &LabelRequest<'_>) -> Option<Point> {
-        let letters_em = if request.is_bold { bold_em } else { text_em };
-        let width = (letters_em(text) + 2.0 * PADDING_EM) * request.font;
-        let aside = (width / 2.0 - request.font * 0.5).max(request.font * 0.5);
-        let clear = width / 2.0 + request.font * 0.3;
-        let shifts: &[f64] = match request.side {
-            Side::Middle => &[0.0],
-            Side::Near => &[0.0, aside, -aside],
-            Side::Any => &[0.0, aside, -aside, clear, -clear],
-            Side::Right => &[aside, clear, 0.0, -aside],
-        };
-        let places = shifts.iter().flat_map(|shift| {
-            let x = request.x + shift;
-            request.rows.iter().map(move |y| Point { x, y: *y })
-        });
-        let (crossings, best) = places
-            .map(|middle| Area::around(middle, width, HEIGHT_EM * request.font))
-            .filter(|area| self.is_free(area))
-            .map(|area| (self.crossings(&area), area))
-            .min_by_key(|(crossings, _)| *crossings)?;
-        (crossings <= request.max_crossings).then(|| {
-            self.taken.push(best);
-            best.middle()
-        })
+    /// Takes the first free place for something of the size of `area`.
+    pub(super) fn take_first(&mut self, area: Area, places: &[Point]) -> Option<Point> {
+        let best = *places
+            .iter()
+            .find(|middle| self.is_free(&moved(area, **middle)))?;
+        self.take(best, area.width, area.height);
+        Some(best)
+    }
+
+    /// Takes the free place that the fewest arrows cross.
+    pub(super) fn take_clearest(&mut self, area: Area, places: &[Point]) -> Option<Point> {
+        let free = places
+            .iter()
+            .filter(|middle| self.is_free(&moved(area, **middle)));
+        let best = *free.min_by_key(|middle| self.crossings(&moved(area, **middle)))?;
+        self.take(best, area.width, area.height);
+        Some(best)
     }
 
     fn is_free(&self, area: &Area) -> bool {
-        let (across, down) = &self.bounds;
-        let is_apart = |other: &Area| {
-            other.right() <= area.x
-                || area.right() <= other.x
-                || other.bottom() <= area.y
-                || area.bottom() <= other.y
-        };
-        across.start <= area.x
-            && area.right() <= across.end
-            && down.start <= area.y
-            && area.bottom() <= down.end
-            && self.taken.iter().all(is_apart)
+        let bounds = &self.bounds;
+        bounds.x <= area.x
+            && area.right() <= bounds.right()
+            && bounds.y <= area.y
+            && area.bottom() <= bounds.bottom()
+            && !self.taken.iter().any(|other| other.overlaps(area))
     }
 
     fn crossings(&self, area: &Area) -> usize {
@@ -108,4 +122,8 @@ impl Room {
         };
         self.arrows.iter().filter(crosses).count()
     }
+}
+
+fn moved(area: Area, middle: Point) -> Area {
+    Area::around(middle, area.width, area.height)
 }

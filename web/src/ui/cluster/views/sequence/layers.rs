@@ -9,11 +9,14 @@ use glassraft_run::NodeState;
 use yew::prelude::*;
 
 use crate::texts::duration;
+use crate::ui::cluster::entry_texts::EntryId;
+use crate::ui::cluster::views::appearance::term_class;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::shared::widgets::{PtrEq, px};
+use crate::words;
 
 use super::arrows::{ArrowFigure, Told, Usable};
-use super::figures::{Band, Drawing, Label, Sign, SignKind, Stretch, chip_width};
+use super::figures::{BAND_LETTERS, Band, Drawing, PhaseBand, Sign, SignKind, Stretch, chip_width};
 use super::layout::Layout;
 
 #[derive(PartialEq, Properties)]
@@ -35,6 +38,17 @@ pub(super) fn Ground(LayerProps { drawing, layout }: &LayerProps) -> Html {
     }
 }
 
+pub(super) fn phase(band: &PhaseBand, layout: &Layout) -> Html {
+    let gap = layout.em * 0.1;
+    html! {
+        <g class={classes!("phase-band", band.is_present.then_some("present"))} data-stage={format!("{:?}", band.stage)}
+            data-since={band.since.to_string()}>
+            <rect x={px(band.x.start + gap)} y="1" width={px((band.x.end - band.x.start - 2.0 * gap).max(0.0))}
+                height={px(layout.bottom - 1.0)} rx={px(layout.em * 0.5)} />
+        </g>
+    }
+}
+
 pub(super) fn band(band: &Band, waited: Micros, layout: &Layout) -> Html {
     let until = band.ended.map(|(event, _)| event.to_string());
     html! {
@@ -50,10 +64,11 @@ pub(super) fn band(band: &Band, waited: Micros, layout: &Layout) -> Html {
 
 /// A part of a lane up to a place.
 pub(super) fn stretch(part: &Stretch, end: f64, layout: &Layout) -> Html {
+    let colour = (part.term > 0).then(|| term_class(part.term));
     let class = match part.state {
         None => classes!("lane", "guest"),
-        Some(NodeState::Up(role)) => classes!("lane", role.name()),
-        Some(NodeState::Paused(role)) => classes!("lane", role.name(), "paused"),
+        Some(NodeState::Up(role)) => classes!("lane", role.name(), colour),
+        Some(NodeState::Paused(role)) => classes!("lane", role.name(), "paused", colour),
         Some(NodeState::Down) => classes!("lane", "down"),
         Some(NodeState::Removed) => classes!("lane", "removed"),
     };
@@ -118,6 +133,7 @@ pub(super) struct SignsProps {
     pub(super) layout: Rc<Layout>,
     /// From this event on, the signs are pale because they come after the shown moment.
     pub(super) ahead: u64,
+    pub(super) on_entry: Option<Callback<EntryId>>,
 }
 
 /// The chips, bars and labels, and the ring of the current step.
@@ -130,18 +146,22 @@ pub(super) fn Signs(props: &SignsProps) -> Html {
     let signs = drawing.signs.iter().map(|each| {
         html! { <g key={each.event} class={pale(each.event)} data-event={each.event.to_string()}>{ sign(each, layout) }</g> }
     });
-    let labels = drawing.labels.iter().map(|label| {
-        let Label { event, at, .. } = *label;
-        html! {
-            <text key={event} class={classes!("remark", label.class, pale(event))} data-event={event.to_string()}
-                x={px(at.x)} y={px(at.y)} dy="0.36em">{ &label.text }</text>
-        }
+    let labels = drawing
+        .labels
+        .iter()
+        .map(|label| label.draw(layout, label.event >= props.ahead, props.on_entry.as_ref()));
+    let titles = drawing.phases.iter().filter_map(|band| {
+        let Point { x, y } = band.title?;
+        let class = classes!("phase-title", band.is_present.then_some("present"));
+        let font = px(layout.font(BAND_LETTERS));
+        Some(html! { <text {class} x={px(x)} y={px(y)} dy="0.36em" font-size={font}>{ words::phases::title(band.stage) }</text> })
     });
     html! {
         <g class="signs" aria-hidden="true">
             if let Some(ring) = drawing.ring {
                 <circle class="step-ring" cx={px(ring.x)} cy={px(ring.y)} r={px(layout.chip() * 0.72)} />
             }
+            <g>{ for titles }</g>
             <g>{ for signs }</g>
             <g>{ for labels }</g>
         </g>
@@ -180,7 +200,7 @@ pub(super) fn chip(term: u64, at: Point, height: f64, least_font: f64) -> Html {
     let text = term.to_string();
     let font = (height * 0.68).max(least_font) * (2.0 / text.len() as f64).min(1.0);
     html! {
-        <g class={classes!("term-chip", format!("term-{}", term % 8))}>
+        <g class={classes!("term-chip", term_class(term))}>
             <rect class="box" x={px(at.x - width / 2.0)} y={px(at.y - height / 2.0)} width={px(width)} height={px(height)}
                 rx={px(height * 0.2)} />
             <text x={px(at.x)} y={px(at.y)} dy="0.36em" font-size={px(font)}>{ text }</text>

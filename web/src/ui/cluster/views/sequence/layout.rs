@@ -3,7 +3,7 @@
 use glassraft_explanation::sequence::Party;
 
 use crate::browser::Size;
-use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
+use crate::ui::cluster::views::display::{DisplayKind, least_font};
 use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::head::{Corners, Extent, HeadPlace};
 
@@ -13,9 +13,8 @@ const MAX_WORKER_LANES: usize = 3;
 /// The clients of the workload also share one lane if lanes would be closer than this, in em.
 const CROWDED_EM: f64 = 2.6;
 
-/// The height of a head at most, and the least that leaves room for a value below it, in em.
-const HEAD_EM: f64 = 3.2;
-const HEAD_WITH_VALUE_EM: f64 = 2.5;
+/// The height of a head at most, in em.
+const HEAD_EM: f64 = 4.2;
 
 /// The space to the left of the heads, in em.
 const MARGIN_EM: f64 = 0.4;
@@ -23,11 +22,9 @@ const MARGIN_EM: f64 = 0.4;
 /// From this width on, in em, the heads name their roles and terms.
 const WIDE_HEADS_EM: f64 = 44.0;
 
-/// The height of the value below a head.
-const VALUE_EM: f64 = 1.5;
-
-/// The width of a value, in the smallest letters.
-const VALUE_WIDTH: f64 = 5.0;
+/// The heights of the row for the titles of the phases, and of that for the lengths of the waits, in em.
+const TITLES_EM: f64 = 1.9;
+const FOOT_EM: f64 = 1.4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Layout {
@@ -43,37 +40,30 @@ pub(super) struct Layout {
     /// The distance between two lanes.
     pub(super) pitch: f64,
     first_lane: f64,
-    /// The lower end of the bands. The legend is below.
+    /// The lower end of the bands. A notice about changed rules stands below.
     pub(super) bottom: f64,
-    pub(super) legend_rows: usize,
     head_height: f64,
-    /// Whether there is room for a value below each head.
-    pub(super) has_values: bool,
-    /// The width of the column on the right for values that have no room below their heads; 0 if there is none.
-    pub(super) values: f64,
-    /// Where the column with the heads ends.
-    pub(super) names: f64,
-    /// Where the lanes begin.
+    /// Where the heads end and the lanes begin.
     pub(super) left: f64,
 }
 
 impl Layout {
-    pub(super) fn new(size: Size, kind: DisplayKind, mut lanes: Vec<Party>) -> Self {
+    pub(super) fn new(
+        size: Size,
+        kind: DisplayKind,
+        mut lanes: Vec<Party>,
+        has_notice: bool,
+    ) -> Self {
         let legible = least_font(kind, size);
         let em = match kind {
-            DisplayKind::Page => (size.width / 54.0).min(size.height / 22.0).min(15.0),
-            DisplayKind::Projected => (size.width / 46.0).min(size.height / 21.0),
+            DisplayKind::Page => (size.width / 54.0).min(size.height / 22.0).min(16.0),
+            DisplayKind::Projected => (size.width / 56.0).min(size.height / 21.0),
         }
         .max(legible);
-        let legend_rows = if size.width < NARROW_PX && size.height > 300.0 {
-            2
-        } else {
-            1
-        };
-        let bottom = size.height - em * (0.7 + 1.4 * legend_rows as f64);
-        // The times of the bands have the first row, and the labels of the first lane the second.
-        let top = em * 3.3;
-        let room = |count: usize| ((bottom - top) / (count as f64 - 0.5).max(1.0)).max(1.0);
+        let bottom = size.height - em * if has_notice { FOOT_EM } else { 0.2 };
+        // The labels of the first lane have a row below the titles.
+        let top = em * (TITLES_EM + 1.6);
+        let room = |count: usize| ((bottom - top - em) / (count as f64 - 0.7).max(1.0)).max(1.0);
         let first_worker = lanes.partition_point(|lane| !matches!(lane, Party::Worker(_)));
         let workers = lanes.len() - first_worker;
         let shares_lane =
@@ -82,21 +72,14 @@ impl Layout {
             lanes.truncate(first_worker + 1);
         }
         let pitch = room(lanes.len()).min(em * 8.0);
-        let spare = (room(lanes.len()) - pitch) * (lanes.len() as f64 - 0.5);
-        let has_values = pitch - VALUE_EM * em >= HEAD_WITH_VALUE_EM * em;
-        let head_height = if has_values {
-            pitch - VALUE_EM * em
-        } else {
-            pitch * 0.9
-        }
-        .min(HEAD_EM * em);
-        let has_column = !has_values && pitch > em && lanes.contains(&Party::User);
+        let spare = (room(lanes.len()) - pitch) * (lanes.len() as f64 - 0.7);
+        let head_height = (pitch * 0.9).min(HEAD_EM * em);
         let extent = if size.width >= WIDE_HEADS_EM * em {
             Extent::Texts
         } else {
             Extent::Button
         };
-        let names = (MARGIN_EM * em
+        let left = (MARGIN_EM * em
             + HeadPlace::width(head_height, (em, legible.min(pitch)), extent))
         .max(em * 4.0);
         Self {
@@ -108,16 +91,8 @@ impl Layout {
             pitch,
             first_lane: top + spare / 2.0,
             bottom,
-            legend_rows,
             head_height,
-            has_values,
-            values: if has_column {
-                (em * 3.8).max(VALUE_WIDTH * legible)
-            } else {
-                0.0
-            },
-            names,
-            left: names + em * 2.2,
+            left,
         }
     }
 
@@ -130,24 +105,15 @@ impl Layout {
         Some(self.first_lane + place as f64 * self.pitch)
     }
 
-    /// The middle of the column with the heads.
-    pub(super) fn heads(&self) -> f64 {
-        self.names.midpoint(MARGIN_EM * self.em)
-    }
-
     /// The head at the beginning of the lane at this height.
     pub(super) fn head(&self, y: f64) -> HeadPlace {
+        let margin = MARGIN_EM * self.em;
         let area = Area::around(
-            Point::new(self.heads(), y),
-            self.names - MARGIN_EM * self.em,
+            Point::new(self.left.midpoint(margin), y),
+            self.left - margin,
             self.head_height,
         );
         HeadPlace::filling(area, Corners::All, (self.em, self.least), false)
-    }
-
-    /// The distance from a lane to the value below its head.
-    pub(super) fn below_head(&self) -> f64 {
-        (self.head_height + VALUE_EM * self.em) / 2.0
     }
 
     /// The size of letters that should be this part of the usual ones.
@@ -157,26 +123,26 @@ impl Layout {
 
     /// The width of the part that scrolls.
     pub(super) fn width(&self) -> f64 {
-        (self.size.width - self.left - self.values - self.em * 0.8).max(1.0)
+        (self.size.width - self.left - self.em * MARGIN_EM).max(1.0)
     }
 
     /// The thickness of a node's lane.
     pub(super) fn thickness(&self) -> f64 {
-        (self.em * 0.78).min(self.pitch * 0.36)
+        (self.em * 0.5).min(self.pitch * 0.36)
     }
 
-    /// The height of the chip of a term.
+    /// The height of an entry, a value, a label and the chip of a term.
     pub(super) fn chip(&self) -> f64 {
-        (self.em * 1.45).min(self.pitch * 0.92)
+        (self.em * 1.55).min(self.pitch * 0.92)
     }
 
-    /// Whether the values of the nodes have a place.
-    pub(super) fn shows_values(&self) -> bool {
-        self.has_values || self.values > 0.0
-    }
-
-    /// The upper end of the bands.
+    /// Where the row of the phases' titles ends.
     pub(super) fn top(&self) -> f64 {
-        self.em * 1.5
+        self.em * TITLES_EM
+    }
+
+    /// The middle of the row for the lengths of the waits.
+    pub(super) fn foot(&self) -> f64 {
+        self.bottom - self.em * FOOT_EM / 2.0
     }
 }

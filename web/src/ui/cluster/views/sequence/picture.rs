@@ -4,38 +4,33 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_component::component;
-use glassraft_explanation::sequence::Chart;
+use glassraft_explanation::sequence::{Arrow, Chart, Content, Scale};
+use glassraft_explanation::story::Course;
 use glassraft_run::BranchId;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::browser::Size;
 use crate::model::{MenuTarget, PageView};
-use crate::session::{Clock, LessonView, View, use_clock, use_store};
+use crate::session::{Clock, LessonView, Store, View, use_clock, use_store};
 use crate::texts::{self, Voice};
-use crate::ui::cluster::entry_texts::key_lengths;
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::lesson_focus::use_named;
-use crate::ui::cluster::views::node_and_message_shapes::hatch;
-use crate::ui::cluster::views::text_width::text_em;
+use crate::ui::cluster::views::message::{Label, label_of_sent};
+use crate::ui::cluster::views::shapes::hatch;
+use crate::ui::cluster::views::text_width::{bold_em, text_em};
 use crate::ui::shared::widgets::{PtrEq, px};
-use crate::words::KnownKeys;
 
 use super::arrows::Usable;
 use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
-use super::drawing::{Excerpt, draw};
+use super::drawing::draw;
+use super::excerpt::Excerpt;
 use super::heads::Heads;
 use super::in_flight::flying;
 use super::layout::Layout;
-use super::legend::Legend;
-use super::named_values::{Mention, mentions};
+use super::phases;
 use super::viewport::Flow;
-
-/// While the run plays, the drawing is renewed each time that the diagram has moved this far, in px.
-const STRIDE_PX: f64 = 16.0;
-
-/// The drawing counts from a multiple of this, in px.
-const ORIGIN_PX: f64 = 2_048.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SequencePictureProps {
@@ -59,6 +54,9 @@ struct Seen {
     newest: Option<(u64, Micros)>,
     run: (u64, BranchId),
     lesson: Option<LessonView>,
+    course: Option<Course>,
+    /// The time of the phase or the outcome that the caption is about.
+    told_at: Option<Micros>,
     is_playing: bool,
     voice: Voice,
     language: &'static str,
@@ -78,6 +76,11 @@ impl Seen {
             newest: looks_ahead.then_some((run.recorded, clock.end)),
             run: (view.runs, run.branch),
             lesson: run.lesson.clone(),
+            course: phases::course(view).cloned(),
+            told_at: view
+                .outcome()
+                .map(|outcome| outcome.at)
+                .or(view.phase().map(|phase| phase.at)),
             is_playing: view.playing,
             voice: view.voice,
             language: view.language,
@@ -111,12 +114,23 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
             newest.unwrap_or(seen.now),
         )
     });
-    let layout = use_memo((size, kind, chart.parties(end.events)), |(.., parties)| {
-        Layout::new(size, kind, parties.clone())
-    });
+    let modifications = view.modifications();
+    let layout = use_memo(
+        (
+            size,
+            kind,
+            chart.parties(end.events),
+            !modifications.is_empty(),
+        ),
+        |(_, _, parties, has_notice)| Layout::new(size, kind, parties.clone(), *has_notice),
+    );
     let named = use_named();
-    let scale = camera::scale(&chart, &layout, seen.lesson.as_ref());
-    let camera = Camera::new(&chart, &layout, scale, seen.now, end);
+    let scale = use_scale(&seen, &chart, &layout, shows_all);
+    let since = seen
+        .course
+        .as_ref()
+        .map(|course| phases::period(course).start);
+    let camera = Camera::new(&chart, &layout, scale, [seen.now, end], since);
     let identity = PtrEq(Rc::clone(&chart.identity));
     // A place in another chart, or at another size, means nothing in this one.
     let _once = use_memo((identity.clone(), layout.em), |_| {
@@ -124,27 +138,22 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     });
     let width = layout.width();
     let left = (hands.borrow_mut().scroll).follow(&camera, width, seen.now, seen.is_playing);
-    // The values that the text names are looked up only while the run is paused, because the text is about that moment.
-    let still =
-        (!seen.is_playing).then(|| mentions(&named, &chart, seen.now.events, &layout, &view.frame));
-    let excerpt = excerpt(
-        &chart,
-        &camera,
-        (left, width),
-        end,
-        &view,
-        still.unwrap_or_default(),
-    );
+    let excerpt = Excerpt::new(&chart, &camera, (left, width), end, &store, &named);
     let origin = excerpt.origin;
     let content = (identity, chart.revision, seen.language);
     let drawing = PtrEq(use_memo(
         (content, Rc::clone(&layout), excerpt),
-        |(.., part)| draw(&chart, &layout, part),
+        |(.., part)| {
+            draw(&chart, &layout, part, &|sent, arrow| {
+                label_of(&store, sent, arrow)
+            })
+        },
     ));
     hands.borrow_mut().drawn = Some((Rc::clone(&drawing.0), origin, width));
 
     let usable = is_usable.then(|| Usable {
         on_pick: controls.on_pick.clone(),
+        on_entry: controls.on_entry.clone(),
         voice: seen.voice,
         language: seen.language,
     });
@@ -170,9 +179,9 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
             data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
             onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>
             { hatch() }
-            <Heads layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} open_menu={&props.open_menu} />
             <svg x={px(layout.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
-            <Legend drawing={drawing.clone()} layout={Rc::clone(&layout)} />
+            <Heads layout={Rc::clone(&layout)} {is_usable} open_menu={&props.open_menu} />
+            { changed_rules(&modifications, &layout) }
             if chart.axis.last_of(end.events).is_none() {
                 <text x={px(size.width / 2.0)} y={px(size.height / 2.0)}>{ texts::sequence::forgotten() }</text>
             } else if !(left..=left + width).contains(&camera.now) {
@@ -182,48 +191,54 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     }
 }
 
-/// The part of the chart that is drawn, if `left` is at the left edge.
-fn excerpt(
-    chart: &Chart,
-    camera: &Camera,
-    (left, width): (f64, f64),
-    end: Moment,
-    view: &View,
-    mentions: Vec<Mention>,
-) -> Excerpt {
-    let (least, most) = if view.playing {
-        let start = (left / STRIDE_PX).floor() * STRIDE_PX;
-        (start, start + STRIDE_PX)
-    } else {
-        (left, left)
-    };
-    // Steps follow each other too fast to be emphasised while the run plays, and after a long wait none is current.
-    let shown = view.frame.events;
-    let last = if view.playing {
-        None
-    } else {
-        chart.axis.last_of(shown)
-    };
-    let current = last.filter(|point| {
-        chart.axis.after(point, view.now).1.is_none()
-            && view
-                .stop()
-                .is_none_or(|stop| point.last >= stop.events.start)
+/// The scale at which the diagram has room for what has happened last, or for a lesson's step.
+#[hook]
+fn use_scale(seen: &Seen, chart: &Chart, layout: &Layout, shows_all: bool) -> Scale {
+    let store = use_store();
+    let course = seen
+        .course
+        .as_ref()
+        .map(|own| (phases::period(own), own.stages.len()));
+    // The whole course is measured in advance, so that the scale stays the same from its first step to its last.
+    let width = use_memo((course, seen.run, shows_all), |(course, ..)| {
+        let (period, _) = course.clone()?;
+        store.query(|session| session.events().width_in_chart(period, shows_all))
     });
-    Excerpt {
-        inner: most..least + width,
-        outer: least..most + width,
-        origin: (left / ORIGIN_PX).floor() * ORIGIN_PX,
-        scale: camera.scale,
-        events: chart.settled(end.events),
-        current: current.map(|point| point.first..shown.min(point.last + 1)),
-        is_waiting: camera.waiting.is_some(),
-        mentions,
-        key_lengths: key_lengths(&view.frame),
-        known_keys: KnownKeys::of(&view.frame),
-        voice: view.voice,
-        system: view.setup.system,
+    match (&seen.lesson, *width) {
+        (_, Some(extent)) => camera::scale_of_course(extent, layout),
+        (Some(lesson), None) => camera::scale_of_lesson(chart, layout, lesson),
+        (None, None) => camera::NATURAL,
     }
+}
+
+/// The label of a message between two nodes, or of a call of a service.
+fn label_of(store: &Store, sent: u64, arrow: &Arrow) -> Option<Label> {
+    match &arrow.content {
+        Content::Packet(packet) => Some(label_of_sent(store, EventId(sent), packet, &arrow.gist)),
+        _ => arrow.name.as_deref().map(Label::of_program),
+    }
+}
+
+/// The notice that the nodes break rules. It names them if they have room.
+fn changed_rules(rules: &[&str], layout: &Layout) -> Option<Html> {
+    if rules.is_empty() {
+        return None;
+    }
+    let short = texts::views::modified();
+    let whole = format!(
+        "{} {}",
+        texts::views::modified_by(short).text(),
+        rules.join(", ")
+    );
+    let text = if bold_em(&whole) * layout.em < layout.width() {
+        whole
+    } else {
+        short.to_owned()
+    };
+    let y = px(layout.bottom.midpoint(layout.size.height));
+    Some(
+        html! { <text class="modified" x={px(layout.em)} {y} dy="0.36em" data-testid="modified">{ text }</text> },
+    )
 }
 
 /// The button that scrolls to the shown moment. With a keyboard, any step does that.

@@ -11,7 +11,8 @@ use super::arrows::{ArrowFigure, Usable, element_id};
 use super::camera::Camera;
 use super::controls::Controls;
 use super::figures::{Drawing, Line};
-use super::layers::{Events, Ground, Signs, band, stretch};
+use super::in_flight;
+use super::layers::{Events, Ground, Signs, band, phase, stretch};
 use super::layout::Layout;
 
 pub(super) struct Flow<'a> {
@@ -55,24 +56,29 @@ impl Flow<'_> {
         });
         let open = drawing.bands.iter().filter(|each| each.ended.is_none());
         let waiting = open.filter_map(|each| Some(band(each, camera.waiting?, layout)));
-        let lane_end = (camera.end - origin + em * 0.9).min(right);
+        let ahead = self.ahead.unwrap_or(u64::MAX);
+        let moving_labels = in_flight::labels(drawing, &self.under_way, layout);
         let lanes = drawing
             .growing
             .iter()
-            .map(|part| stretch(part, lane_end, layout));
+            .map(|part| stretch(part, right, layout));
         html! {
             <g class="flow" {role} tabindex={usable.map(|_| "0")} aria-label={usable.map(|_| texts::sequence::events())}
                 aria-activedescendant={selected.map(element_id)} data-testid="sequence-events"
                 onkeydown={controls.onkeydown.clone()} onblur={controls.onblur.clone()}>
-                <rect class="plot" x="1" y="1" width={px(layout.width() - 2.0)} height={px(layout.bottom + em * 0.4)} rx="6" />
+                <rect class="plot" x="1" y="1" width={px(layout.width() - 2.0)} height={px(layout.bottom - 1.0)} rx="6" />
                 <g transform={format!("translate({:.1} 0)", -left)}>
+                    <g aria-hidden="true">{ for drawing.phases.iter().map(|each| phase(each, layout)) }</g>
                     <g aria-hidden="true">{ for waiting }</g>
                     <Ground drawing={drawing.clone()} layout={Rc::clone(layout)} />
                     <g aria-hidden="true">{ for lanes }</g>
                     <g><Events drawing={drawing.clone()} {em} usable={usable.cloned()} {selected} /></g>
                     <g>{ for arrows }</g>
                     if self.ahead.is_some() { { veil((camera.now - origin).max(left - em), right, layout) } }
-                    <Signs drawing={drawing.clone()} layout={Rc::clone(layout)} ahead={self.ahead.unwrap_or(u64::MAX)} />
+                    <Signs drawing={drawing.clone()} layout={Rc::clone(layout)} {ahead} on_entry={usable.map(|own| own.on_entry.clone())} />
+                    <g class="signs" aria-hidden="true">
+                        { for moving_labels.iter().map(|label| label.draw(layout, label.event >= ahead, None)) }
+                    </g>
                 </g>
             </g>
         }

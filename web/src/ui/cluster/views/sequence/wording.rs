@@ -2,12 +2,19 @@
 
 use glassraft_base::Role;
 use glassraft_explanation::narration::Subject;
-use glassraft_explanation::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
-use glassraft_world::{MessageKind, Packet, SystemKind};
+use glassraft_explanation::sequence::{
+    Answer, Arrow, Content, Fault, Party, Payload, Remark, as_shown,
+};
+use glassraft_run::News;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind, SystemKind};
+use yew::{Classes, classes};
 
 use crate::model::{DisplayState, members_label};
 use crate::texts::{self, Voice, list, phrase, sequence};
-use crate::ui::cluster::entry_texts::operation_on;
+use crate::ui::cluster::entry_texts::{EntryLabel, keyed_value, operation_on};
+use crate::ui::cluster::views::appearance::term_class;
+use crate::ui::cluster::views::message::Look;
 use crate::words::{self, KnownKeys, beginning};
 
 /// The longest value in a label, and the longest command.
@@ -17,11 +24,13 @@ const MAX_COMMAND_CHARS: usize = 22;
 /// The label of a partition names a side with at most this many nodes.
 const MAX_NAMED: usize = 3;
 
-/// The look of an arrow, in the order of the legend.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// The look of an arrow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tone {
     Vote,
-    Entries,
+    /// Entries, with the term of the last one if that is known.
+    Entries(Option<u64>),
+    Commit,
     Yes,
     No,
     Other,
@@ -30,63 +39,40 @@ pub(super) enum Tone {
 }
 
 impl Tone {
-    pub(super) fn of(arrow: &Arrow) -> Self {
+    pub(super) fn of(arrow: &Arrow, system: SystemKind) -> Self {
         let packet = match arrow.content {
-            Content::Packet(packet) => packet,
+            Content::Packet(packet) => as_shown(system, &packet),
             Content::Call { .. } if matches!(arrow.from, Party::Service(_)) => return Self::Yes,
             Content::Call { .. } => return Self::Other,
             Content::Client => return Self::Client,
         };
         match packet.kind {
             _ if packet.reject => Self::No,
-            MessageKind::VoteRequest | MessageKind::PreVoteRequest => Self::Vote,
-            MessageKind::Append | MessageKind::Snapshot => Self::Entries,
+            MessageKind::VoteRequest
+            | MessageKind::PreVoteRequest
+            | MessageKind::VoteResponse
+            | MessageKind::PreVoteResponse => Self::Vote,
+            _ if packet.entries == 0 && arrow.gist.news == Some(News::Commit) => Self::Commit,
+            MessageKind::Append | MessageKind::Snapshot => {
+                Self::Entries(arrow.gist.last_entry.as_ref().map(LogEntry::term))
+            }
             kind if kind.is_heartbeat() => Self::Heartbeat,
             kind if kind.is_response() => Self::Yes,
             _ => Self::Other,
         }
     }
 
-    pub(super) fn class(self) -> &'static str {
-        match self {
+    pub(super) fn class(self) -> Classes {
+        Classes::from(match self {
             Self::Vote => "vote",
-            Self::Entries => "entries",
+            Self::Entries(term) => return classes!("entries", term.map(term_class)),
+            Self::Commit => "commit",
             Self::Yes => "yes",
             Self::No => "no",
             Self::Other => "other",
             Self::Heartbeat => "beat",
             Self::Client => "of-client",
-        }
-    }
-}
-
-/// The name of a message in the legend; `None` for those of clients, whose lane explains them.
-pub(super) fn name(voice: Voice, arrow: &Arrow) -> Option<String> {
-    match (&arrow.name, arrow.content) {
-        (Some(own), _) => Some(words::views::same_messages(own, 1)),
-        (None, Content::Packet(packet)) => Some(raft_name(voice, &packet).to_owned()),
-        (None, _) => None,
-    }
-}
-
-/// The name of a Raft message. Those from the paper and from Ongaro's thesis are the same in every language.
-fn raft_name(voice: Voice, packet: &Packet) -> &'static str {
-    match packet.kind {
-        kind if kind.is_vote() && packet.reject => sequence::refused(),
-        _ if packet.reject => sequence::rejected(),
-        kind if voice == Voice::Library => words::views::message(voice, kind),
-        MessageKind::VoteRequest => "RequestVote",
-        MessageKind::PreVoteRequest => "PreVote",
-        MessageKind::Append => "AppendEntries",
-        MessageKind::Snapshot => "InstallSnapshot",
-        MessageKind::TimeoutNow => "TimeoutNow",
-        MessageKind::ReadIndex => "ReadIndex",
-        MessageKind::VoteResponse | MessageKind::PreVoteResponse => sequence::granted(),
-        MessageKind::AppendResponse => sequence::acknowledged(),
-        MessageKind::HeartbeatResponse
-        | MessageKind::ReadIndexResponse
-        | MessageKind::LeaseResponse => sequence::response(),
-        kind => words::views::message(voice, kind),
+        })
     }
 }
 
@@ -101,29 +87,33 @@ pub(super) fn party(voice: Voice, party: Party, is_shared: bool) -> String {
     }
 }
 
-/// The rank of a label. Those with a lower rank get their room first.
-pub(super) fn rank(party: Party, remark: &Remark) -> u8 {
-    match remark {
-        _ if matches!(party, Party::Worker(_)) => 4,
-        Remark::Asks(_) | Remark::Types(_) | Remark::Watches | Remark::Hears(_) => 0,
-        Remark::Network(_) | Remark::Crashes | Remark::Stops | Remark::Leads(_) => 1,
-        Remark::Commits(_) | Remark::Sends(_, None, _) => 3,
-        Remark::VotesFor(_) => 5,
-        _ => 2,
-    }
-}
-
 pub(super) fn class(remark: &Remark) -> &'static str {
     match remark {
         Remark::Leads(_) => "leads",
         Remark::Votes { .. } => "tally",
-        Remark::Sends(_, Some(_), _) | Remark::ArrivesLate(_) => "carried",
-        Remark::Asks(_) | Remark::Types(_) | Remark::Watches => "asks",
-        Remark::Hears(Answer::TimedOut | Answer::Unknown | Answer::Failed)
-        | Remark::Hears(Answer::Printed(_, true))
-        | Remark::Network(Fault::Partition(_) | Fault::Cut) => "fails",
-        Remark::Hears(_) => "hears",
+        Remark::Network(Fault::Partition(_) | Fault::Cut) => "fails",
         _ => "quiet",
+    }
+}
+
+/// The look of a client's request or of its answer; `None` for any other remark.
+pub(super) fn look(remark: &Remark) -> Option<Look> {
+    Some(match remark {
+        Remark::Asks(_) | Remark::Types(_) | Remark::TurnsTo(_) | Remark::Watches => Look::Request,
+        Remark::Hears(
+            Answer::TimedOut | Answer::Unknown | Answer::Failed | Answer::Printed(_, true),
+        ) => Look::Refusal,
+        Remark::Hears(_) => Look::Acknowledgement,
+        _ => return None,
+    })
+}
+
+/// What an entry says, with a key of at most this length. Of a transaction, the value matters most.
+pub(super) fn entry(entry: &LogEntry, known: &KnownKeys, key_chars: usize) -> EntryLabel {
+    match (Subject::of_entry(entry), Payload::of_entry(entry)) {
+        (Subject::Empty(_), _) => texts::views::first_entry().to_owned().into(),
+        (Subject::Txn(_), Some(payload)) => written(&payload, known, 0).into(),
+        _ => keyed_value(entry, known, key_chars, MAX_VALUE_CHARS),
     }
 }
 
@@ -151,7 +141,6 @@ fn forms(
     known: &KnownKeys,
     key_chars: usize,
 ) -> Vec<String> {
-    let value = |payload: &Payload| written(payload, known, key_chars);
     let word = match remark {
         Remark::TimesOut => sequence::times_out(),
         Remark::LosesQuorum => sequence::loses_quorum(),
@@ -165,33 +154,23 @@ fn forms(
         Remark::Snapshot(last) => {
             return vec![format!("{} ≤ {last}", texts::logs_view::snapshot())];
         }
-        Remark::VotesFor(node) => return vec![sequence::votes_for(*node).text()],
         Remark::Votes { count, of } => {
             return vec![phrase!(sequence::Votes, votes = *count, of = *of).text()];
         }
         Remark::Leads(term) => return leads(voice, system, *term),
-        Remark::Commits(payload) => return vec![sequence::commits(value(payload)).text()],
-        Remark::ArrivesLate(payload) => {
-            return vec![sequence::arrives(value(payload)).text(), value(payload)];
-        }
-        Remark::Sends(own, payload, more) => {
-            let name = own.as_ref().map(|own| words::views::same_messages(own, 1));
-            let carried = payload.as_ref().map(|payload| match more {
-                0 => value(payload),
-                _ => words::views::and_more(&value(payload), *more),
-            });
-            let both = name.as_ref().zip(carried.as_ref());
-            let long = both.map(|(name, carried)| format!("{name} {carried}"));
-            return long.into_iter().chain(carried.or(name)).collect();
+        Remark::Appends { entry: own, .. } | Remark::Commits(own, _) | Remark::Applies(own) => {
+            return vec![entry(own, known, key_chars).to_string()];
         }
         Remark::Asks(payload) => return request(payload, known, key_chars),
         Remark::Types(typed) => {
-            let line = beginning(typed.join(" ").as_bytes(), MAX_COMMAND_CHARS);
+            let start = beginning(typed.join(" ").as_bytes(), MAX_COMMAND_CHARS);
+            let line = Vec::from_iter(start.split(' ').map(words::isolated)).join(" ");
             let verb = typed
                 .first()
                 .map(|verb| beginning(verb.as_bytes(), MAX_VALUE_CHARS));
             return [line].into_iter().chain(verb).collect();
         }
+        Remark::TurnsTo(leader) => return vec![texts::flights::redirect(*leader).text()],
         Remark::Hears(heard) => return vec![answer(heard)],
         Remark::Network(Fault::Partition(side)) if (1..=MAX_NAMED).contains(&side.len()) => {
             let named = sequence::cut_off(list(side.iter().copied())).text();

@@ -7,7 +7,7 @@ use glassraft_base::Micros;
 use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome};
 use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
 use glassraft_explanation::story::{Stage, Stories};
-use glassraft_run::{Branches, Run, StepBy};
+use glassraft_run::{Branches, Run, StepBy, Trace};
 use glassraft_world::{Event, EventId};
 
 use super::{Playback, Source, StepEnd};
@@ -25,6 +25,16 @@ impl Playback {
     pub(crate) fn stories(&self, branches: &Branches) -> RefMut<'_, Stories> {
         self.schedule
             .recorded(branches.active(), branches.run(), self.frame().events)
+    }
+
+    /// Looks at the events of the active branch, which reach into the future if playback has looked ahead.
+    pub(crate) fn with_future_events<T>(
+        &self,
+        branches: &Branches,
+        look: impl FnOnce(&Trace) -> T,
+    ) -> T {
+        self.schedule
+            .with_future(branches, self.frame().events, |_, trace| look(trace))
     }
 
     /// Takes a step towards an outcome; `None` if there is no such step.

@@ -3,17 +3,17 @@
 use std::rc::Rc;
 
 use glassraft_explanation::knowledge::{Knowledge, Peer};
-use glassraft_run::{Frame, News};
+use glassraft_run::{Frame, Gist, News};
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
+use crate::ui::cluster::views::message::Label;
 use crate::ui::cluster::views::messages_in_flight::MovingMessage;
 use crate::ui::cluster::views::slots::Slot;
 
 use super::super::layout::Layout;
 use super::arrows::Traveller;
 use super::message_drawing;
-use super::message_label::Label;
 use super::queueing::{Marks, Traffic};
 use super::routing::Routes;
 use super::wire_drawing::{self, BusyWire};
@@ -76,7 +76,15 @@ fn last_message(peer: &Peer, alone: &Frame, system: SystemKind) -> Option<Travel
     let sent = EventId(peer.node.number().into());
     Some(Traveller {
         message: MovingMessage::arrived(sent, packet),
-        label: Rc::new(Label::of(alone, system, &packet, Some(News::Other))),
+        label: Rc::new(Label::of(
+            alone,
+            system,
+            &packet,
+            &Gist {
+                news: Some(News::Other),
+                ..alone.gist(&packet)
+            },
+        )),
         part: 1.0,
         is_outward: false,
         has_arrived: true,

@@ -5,16 +5,10 @@ use std::rc::Rc;
 use crate::model::MessageFlag;
 use crate::texts::flights;
 use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::message::{Label, Look, width_em};
 use crate::ui::cluster::views::messages_in_flight::MovingMessage;
-use crate::ui::cluster::views::text_width::bold_em;
 
-use super::message_label::{Label, Look};
 use super::routing::Stretch;
-
-/// The space around the text of a mark, the length of an arrow's tip, and the width of a flag's sign, in em.
-pub(super) const PADDING_EM: f64 = 0.5;
-pub(super) const TIP_EM: f64 = 0.6;
-pub(super) const FLAG_EM: f64 = 1.05;
 
 /// A message with its label.
 #[derive(Clone, PartialEq)]
@@ -105,8 +99,7 @@ pub(super) fn arrows(
         } else {
             group[0].flag()
         };
-        let flag_em = flag.map_or(0.0, |_| FLAG_EM);
-        let width = (bold_em(&text) + PADDING_EM + TIP_EM + flag_em) * font;
+        let width = width_em(&text, flag) * font;
         let arrow = Arrow {
             heads_right: group[0].is_outward == (stretch.start < stretch.end),
             area: Area::around(Point::new(0.0, stretch.y), width, height),

@@ -11,13 +11,10 @@ use crate::session::View;
 use crate::texts::flights;
 use crate::ui::cluster::views::client::AtNode;
 use crate::ui::cluster::views::geometry::Point;
-use crate::ui::cluster::views::text_width::bold_em;
+use crate::ui::cluster::views::message::{Look, Shape, request};
 use crate::ui::shared::widgets::px;
 
 use super::super::measures::Measures;
-use super::arrows::{PADDING_EM, TIP_EM};
-use super::message_drawing::Shape;
-use super::message_label::{Look, request};
 
 /// What travels between a client and its node.
 #[derive(Clone, PartialEq)]
@@ -70,14 +67,8 @@ impl ClientLabel {
         let is_reply = !matches!(self, Self::Request(_));
         let font = measures.message;
         let shape = Shape {
-            look,
-            is_reply,
             heads_right: !is_reply,
-            text: text.clone(),
-            flag: None,
-            width: (bold_em(&text) + PADDING_EM + TIP_EM) * font,
-            height: measures.message_height(),
-            font,
+            ..Shape::around(text.clone(), look, is_reply, font)
         };
         // The label stands beside the client, where the wires of the nodes leave it room.
         let x = (start.x + font).max(shape.width / 2.0 + 1.0).min(end_x);

@@ -14,6 +14,7 @@ use crate::texts::{self, Voice, phrase};
 use crate::ui::cluster::actions::OPEN_FORM;
 use crate::ui::cluster::views::client::{self, AtNode, bubble, class, result};
 use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::message::request;
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, letters};
 use crate::ui::cluster::views::wrapped_text::{LEADING, line, wrap};
 use crate::ui::shared::widgets::{drawn_icon, px};
@@ -22,7 +23,6 @@ use crate::words::{self, ClientStatus};
 use super::super::layout::{Layout, Row};
 use super::super::measures::corner;
 use super::client_label::ClientLabel;
-use super::message_label::request;
 use super::routing::Routes;
 use super::wire_drawing::path;
 

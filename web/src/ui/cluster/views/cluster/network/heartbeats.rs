@@ -4,20 +4,18 @@
 use std::rc::Rc;
 
 use glassraft_component::component;
-use glassraft_world::MessageKind;
 use yew::prelude::*;
 
 use crate::model::LinkFault;
 use crate::session::use_view;
-use crate::ui::cluster::views::message_button::MessageButton;
+use crate::ui::cluster::views::message::{MessageButton, UNSCALED_FONT_PX, arrowhead};
 use crate::ui::cluster::views::messages_in_flight::MovingMessage;
 use crate::ui::cluster::views::movement::{Movement, length, trimmed, use_movement};
 use crate::ui::cluster::views::slots::use_slots;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::message_drawing::{Controls, UNSCALED_FONT_PX};
-use super::message_label::Look;
+use super::message_drawing::Controls;
 use super::routing::HEARTBEAT_REACH_PX;
 use super::wiring::Wiring;
 
@@ -93,26 +91,13 @@ struct QuietButtonProps {
 fn QuietButton(props: &QuietButtonProps) -> Html {
     let button = &props.button;
     let (voice, is_paused) = use_view(|view| (view.voice, !view.playing));
-    let is_reply = button.packet.kind.is_response();
-    let look = match button.packet.kind {
-        _ if !button.is_notable => Look::Heartbeat,
-        kind if kind.is_vote() || kind == MessageKind::VoteRequest => Look::Vote,
-        _ => Look::Mixed,
-    };
-    let class = classes!("routine", look.class(), is_reply.then_some("reply"));
     let content = html! {
         <><circle class="reach" r={px(HEARTBEAT_REACH_PX)} />{ arrowhead(props.font / UNSCALED_FONT_PX) }</>
     };
     button.draw(
         words::views::message_name(voice, &button.packet),
-        class,
+        button.quiet_classes(),
         is_paused,
         content,
     )
-}
-
-/// The shape of a heartbeat, which points to the right.
-pub(super) fn arrowhead(scale: f64) -> Html {
-    let size = 4.0 * scale;
-    html! { <path class="arrow-body" d={format!("M{size:.1} 0L{0:.1} {size:.1}V{0:.1}z", -size)} /> }
 }

@@ -1,4 +1,4 @@
-//! Draws a message as an arrow. A request is filled, and a reply is hollow.
+//! Draws the arrows on the wires, and makes them buttons.
 
 use glassraft_component::component;
 use glassraft_world::EventId;
@@ -7,17 +7,13 @@ use yew::prelude::*;
 use crate::model::{MenuTarget, MessageFlag};
 use crate::session::use_view;
 use crate::texts::{flights, phrase};
-use crate::ui::cluster::views::message_button::MessageButton;
-use crate::ui::cluster::views::node_and_message_shapes::flag_sign;
+use crate::ui::cluster::views::message::{MessageButton, Shape};
+
 use crate::ui::cluster::views::slots::Slot;
-use crate::ui::shared::widgets::px;
+
 use crate::words;
 
-use super::arrows::{Arrow, FLAG_EM, TIP_EM};
-use super::message_label::Look;
-
-/// The font size at which a heartbeat and the sign of a flag have a scale of 1.
-pub(super) const UNSCALED_FONT_PX: f64 = 12.5;
+use super::arrows::Arrow;
 
 /// What the user can do with messages.
 #[derive(Clone, PartialEq)]
@@ -26,66 +22,16 @@ pub(super) struct Controls {
     pub(super) open_menu: Callback<MenuTarget>,
 }
 
-/// The outline and the contents of an arrow around the origin.
-#[derive(Clone, PartialEq)]
-pub(super) struct Shape {
-    pub(super) look: Look,
-    pub(super) is_reply: bool,
-    pub(super) heads_right: bool,
-    pub(super) text: String,
-    pub(super) flag: Option<MessageFlag>,
-    pub(super) width: f64,
-    pub(super) height: f64,
-    pub(super) font: f64,
-}
-
-impl Shape {
-    fn of(arrow: &Arrow<'_>, font: f64) -> Self {
-        let foremost = arrow.travellers[0];
-        Self {
-            look: arrow.look(),
-            is_reply: foremost.message.packet.kind.is_response(),
-            heads_right: arrow.heads_right,
-            text: arrow.text.clone(),
-            flag: arrow.flag,
-            width: arrow.area.width,
-            height: arrow.area.height,
-            font,
-        }
-    }
-
-    pub(super) fn classes(&self) -> Classes {
-        classes!(
-            "on-wire",
-            self.look.class(),
-            self.is_reply.then_some("reply")
-        )
-    }
-
-    pub(super) fn draw(&self) -> Html {
-        let ahead = if self.heads_right { 1.0 } else { -1.0 };
-        let tip = ahead * self.width / 2.0;
-        let shoulder = tip - ahead * TIP_EM * self.font;
-        let half = self.height / 2.0;
-        let d = format!(
-            "M{tip:.1} 0L{shoulder:.1} {half:.1}H{:.1}V{:.1}H{shoulder:.1}z",
-            -tip, -half
-        );
-        // The sign of a flag is at the tail, and the text stands between it and the tip.
-        let flag_width = self.flag.map_or(0.0, |_| FLAG_EM * self.font);
-        let text_x = ahead * (flag_width - 0.7 * TIP_EM * self.font) / 2.0;
-        let flag_x = ahead * 0.62 * flag_width - tip;
-        html! {
-            <>
-                <path class="arrow-body" {d} />
-                if let Some(flag) = self.flag {
-                    <g class="flag" transform={format!("translate({flag_x:.1} 0) scale({:.2})", self.font / UNSCALED_FONT_PX)}>
-                        { flag_sign(flag) }
-                    </g>
-                }
-                if !self.text.is_empty() { <text x={px(text_x)} dy="0.36em" font-size={px(self.font)}>{ &self.text }</text> }
-            </>
-        }
+fn shape_of(arrow: &Arrow<'_>, font: f64) -> Shape {
+    Shape {
+        look: arrow.look(),
+        is_reply: arrow.travellers[0].message.packet.kind.is_response(),
+        heads_right: arrow.heads_right,
+        text: arrow.text.clone(),
+        flag: arrow.flag,
+        width: arrow.area.width,
+        height: arrow.area.height,
+        font,
     }
 }
 
@@ -93,7 +39,7 @@ impl Shape {
 pub(super) fn arrow(slot: Slot, arrow: &Arrow<'_>, font: f64, controls: Option<&Controls>) -> Html {
     let foremost = arrow.travellers[0];
     let message = &foremost.message;
-    let shape = Shape::of(arrow, font);
+    let shape = shape_of(arrow, font);
     let drawn = match controls {
         Some(controls) if !foremost.has_arrived => {
             let mut button = MessageButton::new(

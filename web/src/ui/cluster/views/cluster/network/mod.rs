@@ -5,7 +5,7 @@
 //! |---|---|
 //! | which wires matter, and their faults | [`wires`] |
 //! | where each wire runs | [`routing`], [`wiring`] |
-//! | what a message says | [`message_label`], [`label_cache`] |
+//! | what a message says | its [label](crate::ui::cluster::views::message), which all views share |
 //! | where the messages of a wire stand, and when they merge | [`arrows`], [`queueing`] |
 //! | drawing | [`wire_drawing`], [`message_drawing`], [`heartbeats`], [`clients`], [`client_label`] |
 //!
@@ -17,10 +17,7 @@ mod band;
 mod client_label;
 mod clients;
 mod heartbeats;
-mod label_cache;
-mod legend;
 mod message_drawing;
-mod message_label;
 mod queueing;
 mod routing;
 mod wire_drawing;
@@ -29,4 +26,3 @@ mod wiring;
 
 pub(super) use arrivals::arrivals;
 pub(super) use band::Band;
-pub(super) use legend::marks_of_network;

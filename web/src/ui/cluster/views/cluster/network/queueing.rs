@@ -4,10 +4,11 @@
 //! is longer than the stretch, the labels shrink, and in the end all messages of one direction merge into one arrow with a count.
 
 use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::message::PADDING_EM;
 use crate::ui::cluster::views::text_width::bold_em;
 
 use super::super::measures::Measures;
-use super::arrows::{Arrow, Detail, PADDING_EM, Traveller, arrows};
+use super::arrows::{Arrow, Detail, Traveller, arrows};
 use super::routing::Stretch;
 
 /// The space between two marks on a wire.

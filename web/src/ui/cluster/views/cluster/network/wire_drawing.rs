@@ -8,13 +8,12 @@ use yew::prelude::*;
 use crate::model::{LinkFault, MenuTarget};
 use crate::session::use_view;
 use crate::ui::cluster::views::geometry::Point;
-use crate::ui::cluster::views::message_button::on_activation;
+use crate::ui::cluster::views::message::{Look, on_activation};
 use crate::ui::cluster::why::use_answer;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::super::layout::Layout;
-use super::message_label::Look;
 use super::queueing::{Marks, Sign};
 use super::routing::Route;
 use super::wires::Wire;

@@ -1,24 +1,18 @@
-//! Samples of the wires and messages for the legend, each within 18 units of the origin.
+//! Samples of the messages for the legend, each within 18 units of the origin.
 
 use yew::prelude::*;
 
 use crate::model::MessageFlag;
 use crate::words::legend::Mark;
 
-use super::heartbeats::arrowhead;
-use super::message_drawing::Shape;
-use super::message_label::Look;
+use super::label::Look;
+use super::shape::{Shape, arrowhead};
 
-pub(in super::super) fn marks_of_network() -> Vec<(Mark, Html)> {
-    let wire =
-        |class: &'static str| html! { <path {class} d="M-16 12V-2Q-16-7-11-7H11Q16-7 16-2V12" /> };
+pub(crate) fn marks_of_messages() -> Vec<(Mark, Html)> {
     let request = |look, text| arrow(look, false, text, None, "");
     let reply = |look, text| arrow(look, true, text, None, "");
     let heartbeat = |class: &'static str| html! { <g class={classes!(Look::Heartbeat.class(), class)}>{ arrowhead(1.2) }</g> };
     let mut marks = vec![
-        (Mark::Messages, wire("wire")),
-        (Mark::ChangedLink, wire("wire changed")),
-        (Mark::CutLink, wire("wire cut")),
         (Mark::Heartbeat, heartbeat("")),
         (Mark::Heartbeat, heartbeat("reply")),
         (Mark::Append, request(Look::Entries(Some(1)), "#4")),

@@ -11,6 +11,10 @@ use glassraft_lessons::visible_data::CaptionFocus;
 use glassraft_reasons::{Answer, Question};
 
 use crate::session::View;
+use crate::words;
+
+/// The longest value that a label shows.
+const MAX_VALUE_CHARS: usize = 10;
 
 pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     if let Some(answer) = view.why.answer() {
@@ -61,8 +65,15 @@ pub(super) fn is_about_snapshot(view: &View) -> bool {
     is_sent || subject.is_some_and(|stop| stop.is.first_index > stop.was.last_index() + 1)
 }
 
-/// The write of which the caption says that a node has deleted it from its log.
-pub(super) fn deleted_write(view: &View, node: NodeId) -> Option<&Subject> {
+/// The beginning of the value of which the caption says that a node has deleted it from its log.
+pub(super) fn deleted_value(view: &View, node: NodeId) -> Option<String> {
+    Some(words::beginning(
+        deleted_write(view, node)?.value()?,
+        MAX_VALUE_CHARS,
+    ))
+}
+
+fn deleted_write(view: &View, node: NodeId) -> Option<&Subject> {
     if let Some(outcome) = view.outcome() {
         return outcome.findings.iter().find_map(|finding| match finding {
             Finding::Writes {

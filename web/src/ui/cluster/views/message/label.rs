@@ -1,7 +1,7 @@
-//! What a message looks like on its wire, and what it says there.
+//! What a message looks like, and what it says.
 
 use glassraft_explanation::narration::Subject;
-use glassraft_run::{Asked, Frame, News, systems};
+use glassraft_run::{Asked, Frame, Gist, News, systems};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 use yew::{Classes, classes};
@@ -9,7 +9,6 @@ use yew::{Classes, classes};
 use crate::texts::{self, Phrase, flights};
 use crate::ui::cluster::entry_texts::{key_lengths, keyed_value};
 use crate::ui::cluster::views::appearance::term_class;
-use crate::ui::cluster::views::messages_in_flight::lacks_previous_entry;
 use crate::words::{self, shortened};
 
 /// The most characters of a value on a message.
@@ -20,7 +19,7 @@ const MAX_KEY_CHARS: usize = 3;
 
 /// The kinds of message that look different.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Look {
+pub(crate) enum Look {
     /// Entries, with the term of the last one if that is known.
     Entries(Option<u64>),
     Commit,
@@ -38,7 +37,7 @@ pub(super) enum Look {
 }
 
 impl Look {
-    pub(super) fn class(self) -> Classes {
+    pub(crate) fn class(self) -> Classes {
         Classes::from(match self {
             Self::Entries(term) => return classes!("of-entries", term.map(term_class)),
             Self::Commit => "of-commit",
@@ -52,37 +51,46 @@ impl Look {
             Self::Mixed => "of-mixed",
         })
     }
+
+    /// What a message says where it has room for a single letter.
+    pub(crate) fn sign(self, is_reply: bool) -> &'static str {
+        match self {
+            Self::Refusal => "✕",
+            Self::Acknowledgement | Self::Vote | Self::Question if is_reply => "✓",
+            Self::Vote | Self::Question => "?",
+            _ => "",
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Label {
-    pub(super) look: Look,
-    pub(super) full: String,
+pub(crate) struct Label {
+    pub(crate) look: Look,
+    pub(crate) full: String,
     /// What the message says where its full text has no room.
-    pub(super) short: String,
+    pub(crate) short: String,
     /// What the message says in a lesson that has yet to introduce indexes; `None` if its text has no index.
     unnumbered: Option<String>,
 }
 
 impl Label {
-    /// The label of a message that tells its receiver this news.
-    pub(super) fn of(
-        frame: &Frame,
-        system: SystemKind,
-        packet: &Packet,
-        news: Option<News>,
-    ) -> Self {
+    /// The label of a message. The frame only decides how keys are named, so it may be of another moment than the gist.
+    pub(crate) fn of(frame: &Frame, system: SystemKind, packet: &Packet, gist: &Gist) -> Self {
+        let news = gist.news;
         match packet.kind {
             _ if packet.reject => refusal(system, packet),
-            MessageKind::Append if packet.entries > 0 && frame.last_entry_in(packet).is_some() => {
-                entries(frame, packet)
+            MessageKind::Append
+                if packet.entries > 0
+                    && let Some(last) = gist.last_index =>
+            {
+                entries(frame, last, packet.entries, gist.last_entry.as_ref())
             }
-            _ if packet.label != 0 => of_other_protocol(frame, packet, news),
+            _ if packet.label != 0 => of_other_protocol(packet, gist),
             MessageKind::Append | MessageKind::Heartbeat if news == Some(News::Commit) => {
                 commit(packet.commit.into())
             }
             // The consistency check of this AppendEntries is about to fail.
-            MessageKind::Append if news.is_some() && lacks_previous_entry(frame, packet) => {
+            MessageKind::Append if news.is_some() && gist.lacks_previous => {
                 Self::plain(Look::Entries(None), flights::probe(packet.index)).or_unnumbered("?")
             }
             MessageKind::Append if system != SystemKind::Raft && packet.commit > 0 => {
@@ -133,7 +141,7 @@ impl Label {
     }
 
     /// The label of a message to which a student's program has given a type.
-    pub(super) fn of_program(own_type: &str) -> Self {
+    pub(crate) fn of_program(own_type: &str) -> Self {
         let short = shortened(own_type.as_bytes(), MAX_VALUE_CHARS);
         Self::new(
             Look::Question,
@@ -143,7 +151,7 @@ impl Label {
     }
 
     /// The label of a client's request that a follower forwards.
-    pub(super) fn of_forwarded(key: &[u8], asked: &Asked) -> Self {
+    pub(crate) fn of_forwarded(key: &[u8], asked: &Asked) -> Self {
         let named = request(key, asked);
         match asked {
             Asked::Write(_) => Self::new(Look::Proposal, flights::forwarded_write(&named), named),
@@ -152,7 +160,7 @@ impl Label {
     }
 
     /// The label for a lesson that has yet to introduce the logs, and so their indexes.
-    pub(super) fn without_index(self) -> Self {
+    pub(crate) fn without_index(self) -> Self {
         match self.unnumbered {
             Some(text) => Self::plain(self.look, text),
             None => self,
@@ -183,7 +191,7 @@ impl Label {
 }
 
 /// A client's request in a word or two: `x←5`, `dune` if the key is long, or `del x`.
-pub(super) fn request(key: &[u8], asked: &Asked) -> String {
+pub(crate) fn request(key: &[u8], asked: &Asked) -> String {
     let short_key = (key.len() <= MAX_KEY_CHARS).then(|| shortened(key, MAX_KEY_CHARS));
     match (asked, short_key) {
         (Asked::Write(value), Some(name)) => {
@@ -225,25 +233,15 @@ fn refusal(system: SystemKind, packet: &Packet) -> Label {
 }
 
 /// `#4 x←7` for one entry, and `#4–6` for several.
-fn entries(frame: &Frame, packet: &Packet) -> Label {
-    let last = frame.last_entry_in(packet).unwrap_or(0);
-    let first = (last + 1).saturating_sub(packet.entries.into());
+fn entries(frame: &Frame, last: u64, count: u16, newest: Option<&LogEntry>) -> Label {
+    let first = (last + 1).saturating_sub(count.into());
     let indexes = format!("#{}", words::views::indexes(&(first..=last)));
-    let newest = sent_entry(frame, packet, last);
     let look = Look::Entries(newest.map(LogEntry::term));
     let only = if first == last { newest } else { None };
     match only.and_then(|entry| entry_name(frame, entry)) {
         Some(name) => Label::new(look, format!("{indexes} {name}"), indexes).or_unnumbered(&name),
         None => Label::plain(look, indexes).or_unnumbered(""),
     }
-}
-
-/// The entry that a message carries, unless its sender's log may have changed since.
-fn sent_entry<'a>(frame: &'a Frame, packet: &Packet, index: u64) -> Option<&'a LogEntry> {
-    let sender = frame.node(packet.from)?;
-    let entry = sender.entry(index)?;
-    let term = u64::from(packet.term);
-    (packet.label != 0 || sender.term == term || entry.term() == term).then_some(entry)
 }
 
 fn entry_name(frame: &Frame, entry: &LogEntry) -> Option<String> {
@@ -289,10 +287,10 @@ fn acknowledgement(index: u64) -> Label {
 }
 
 /// A message of Redis or ZooKeeper, or one of Consul's that is not a part of Raft. It has the name that its protocol gives it.
-fn of_other_protocol(frame: &Frame, packet: &Packet, news: Option<News>) -> Label {
+fn of_other_protocol(packet: &Packet, gist: &Gist) -> Label {
     let name = systems::message_name(packet);
     let look = match packet.kind {
-        MessageKind::Append if news == Some(News::Commit) => Look::Commit,
+        MessageKind::Append if gist.news == Some(News::Commit) => Look::Commit,
         MessageKind::Append | MessageKind::Snapshot => Look::Entries(None),
         MessageKind::AppendResponse => Look::Acknowledgement,
         MessageKind::VoteRequest | MessageKind::VoteResponse | MessageKind::TimeoutNow => {
@@ -302,7 +300,7 @@ fn of_other_protocol(frame: &Frame, packet: &Packet, news: Option<News>) -> Labe
         MessageKind::Heartbeat | MessageKind::HeartbeatResponse => Look::Heartbeat,
         _ => Look::Question,
     };
-    match (look, frame.last_entry_in(packet)) {
+    match (look, gist.last_index) {
         (Look::Commit, Some(index)) => {
             Label::new(look, format!("{name} #{index}"), name).or_unnumbered(name)
         }

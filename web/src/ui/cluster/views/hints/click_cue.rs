@@ -15,17 +15,18 @@ use crate::ui::cluster::views::appearance::display_state;
 use crate::ui::cluster::views::head::node_of_head;
 use crate::{browser, words};
 
-use super::first_click::use_hinted_leader;
-use super::layout::Layout;
-use super::node_hint::cue;
+use super::node_hint::{HintRoom, cue};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct ClickCueProps {
-    pub(super) layout: Rc<Layout>,
+pub(crate) struct ClickCueProps {
+    pub(crate) room: HintRoom,
+    /// The node that has a hint of its own.
+    #[prop_or_default]
+    pub(crate) hinted: Option<NodeId>,
 }
 
 #[component]
-pub(super) fn ClickCue(props: &ClickCueProps) -> Html {
+pub(crate) fn ClickCue(props: &ClickCueProps) -> Html {
     let group = use_node_ref();
     let pointed = use_state_eq(|| None::<NodeId>);
     use_effect_with((group.clone(), pointed.setter()), |(group, point)| {
@@ -36,15 +37,14 @@ pub(super) fn ClickCue(props: &ClickCueProps) -> Html {
         move || drop(listeners)
     });
     // A hint or an invitation already says what a click does at its node.
-    let hinted = use_hinted_leader();
-    let node = pointed.filter(|node| Some(*node) != hinted);
+    let node = pointed.filter(|node| Some(*node) != props.hinted);
     let text = use_view(move |view| {
         let node = node.filter(|node| view.invitation_at(*node).is_none())?;
         words::views::click_action(display_state(&view.frame, view.frame.node(node)?))
     });
     let label = node
         .zip(text)
-        .and_then(|(node, text)| cue(&props.layout, node.index(), text));
+        .and_then(|(node, text)| cue(&props.room, node, text));
     html! {
         <g ref={group}>if let Some(label) = label { <g class="click-cue" data-testid="click-cue" aria-hidden="true">{ label }</g> }</g>
     }

@@ -1,7 +1,5 @@
 //! The label with which a lesson lets the learner make its next step happen.
 
-use std::rc::Rc;
-
 use glassraft_component::component;
 use glassraft_lessons::lesson::{Invitation, StudentAction};
 use yew::prelude::*;
@@ -9,30 +7,30 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{lesson_texts, systems};
+use crate::ui::cluster::views::geometry::Area;
 
-use super::layout::Layout;
-use super::meter::has_meter;
-use super::node_hint::{FreePlaces, node_hint};
+use super::node_hint::{FreePlaces, HintRoom, node_hint};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct InvitationLabelProps {
-    pub(super) layout: Rc<Layout>,
+pub(crate) struct InvitationLabelProps {
+    pub(crate) room: HintRoom,
+    /// The free area below the invited node, if there is one.
+    #[prop_or_default]
+    pub(crate) below: Option<Area>,
 }
 
 #[component]
-pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
+pub(crate) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
     let store = use_store();
     let offered = use_view(|view| {
-        let invitation = shown_invitation(view)?;
-        let node = view.frame.node(invitation.node)?;
-        let free = FreePlaces {
-            below: !has_meter(view, node),
-            above: true,
-        };
-        Some((invitation.node, lines(invitation), free))
+        shown_invitation(view).map(|invitation| (invitation.node, lines(invitation)))
     });
-    let label = offered.and_then(|(node, [what, why], free)| {
-        let hint = node_hint(&props.layout, node.index(), [&what, &why], free)?;
+    let free = FreePlaces {
+        below: props.below,
+        above: true,
+    };
+    let label = offered.and_then(|(node, [what, why])| {
+        let hint = node_hint(&props.room, node, [&what, &why], free)?;
         // The store turns a click on an invited node into what the invitation says.
         let accept = store.on(move |()| SessionCommand::ToggleNode(node));
         let onclick = accept.reform(|_: MouseEvent| ());
@@ -54,7 +52,7 @@ pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
 }
 
 /// The lesson's invitation, which appears only once its question has a guess.
-pub(super) fn shown_invitation(view: &View) -> Option<Invitation> {
+pub(crate) fn shown_invitation(view: &View) -> Option<Invitation> {
     if view.throttled.lesson.as_ref()?.needs_guess() {
         return None;
     }

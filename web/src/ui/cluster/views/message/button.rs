@@ -1,32 +1,34 @@
 //! A message as a control, whatever it looks like: its name for screen readers, and what the pointer and the keys do there.
 
-use glassraft_world::{EventId, LossReason, Packet};
+use glassraft_world::{EventId, LossReason, MessageKind, Packet};
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag};
 use crate::texts::{self, Phrase, phrase};
 use crate::words;
 
-use super::messages_in_flight::MovingMessage;
+use crate::ui::cluster::views::messages_in_flight::MovingMessage;
+
+use super::label::Look;
 
 /// What stays the same while a message moves.
 #[derive(Clone, PartialEq)]
-pub(super) struct MessageButton {
-    pub(super) sent: EventId,
-    pub(super) packet: Packet,
-    pub(super) flag: Option<MessageFlag>,
-    pub(super) lost: Option<LossReason>,
-    pub(super) is_notable: bool,
+pub(crate) struct MessageButton {
+    pub(crate) sent: EventId,
+    pub(crate) packet: Packet,
+    pub(crate) flag: Option<MessageFlag>,
+    pub(crate) lost: Option<LossReason>,
+    is_notable: bool,
     is_waiting: bool,
     /// The menu that a click opens; `None` for a message that is lost.
-    pub(super) menu: Option<MenuTarget>,
+    pub(crate) menu: Option<MenuTarget>,
     /// Called with the message while it is under the pointer or has the focus.
     on_point: Callback<Option<EventId>>,
     open_menu: Callback<MenuTarget>,
 }
 
 impl MessageButton {
-    pub(super) fn new(
+    pub(in crate::ui::cluster::views) fn new(
         message: &MovingMessage,
         on_point: Callback<Option<EventId>>,
         open_menu: Callback<MenuTarget>,
@@ -46,7 +48,7 @@ impl MessageButton {
     }
 
     /// Draws the button around its content. Screen readers skip one of the class `routine` while it moves.
-    pub(super) fn draw(
+    pub(crate) fn draw(
         &self,
         name: Phrase,
         class: Classes,
@@ -76,6 +78,21 @@ impl MessageButton {
         }
     }
 
+    /// The classes of the message if it is drawn without a label.
+    pub(crate) fn quiet_classes(&self) -> Classes {
+        let kind = self.packet.kind;
+        let look = match kind {
+            _ if !self.is_notable => Look::Heartbeat,
+            _ if kind.is_vote() || kind == MessageKind::VoteRequest => Look::Vote,
+            _ => Look::Mixed,
+        };
+        classes!(
+            "routine",
+            look.class(),
+            kind.is_response().then_some("reply")
+        )
+    }
+
     /// Adds to the name of the message what is happening to it.
     fn with_state(&self, name: Phrase) -> Phrase {
         let state = match (self.lost, self.flag) {
@@ -89,7 +106,7 @@ impl MessageButton {
 }
 
 /// Calls back for the keys that open the menu of a message or a wire.
-pub(super) fn on_activation(open: Callback<()>) -> Callback<KeyboardEvent> {
+pub(crate) fn on_activation(open: Callback<()>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " " | "ContextMenu") {
             event.prevent_default();

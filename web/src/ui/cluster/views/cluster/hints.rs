@@ -1,4 +1,4 @@
-//! The label that invites the user to the first click, and takes that click too. The first crash removes it for good.
+//! The hints of the Cluster view. One invites the user to the first click, and takes that click too. The first crash removes it for good.
 
 use std::rc::Rc;
 
@@ -8,19 +8,21 @@ use yew::prelude::*;
 
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_traffic, use_view};
+use crate::ui::cluster::views::hints::{
+    ClickCue, FreePlaces, HintRoom, InvitationLabel, node_hint, shown_invitation,
+};
 use crate::ui::cluster::views::messages_in_flight::is_quiet;
 use crate::{browser, texts, words};
 
 use super::layout::Layout;
 use super::meter::has_meter;
-use super::node_hint::{FreePlaces, node_hint};
 
 /// The key in local storage that says that a node was crashed before.
 const DONE_KEY: &str = "glassraft.first-click";
 
 /// The leader, if the user has never crashed a node and could do so now.
 #[hook]
-pub(super) fn use_hinted_leader() -> Option<NodeId> {
+fn use_hinted_leader() -> Option<NodeId> {
     let is_done = use_state_eq(|| browser::stored(DONE_KEY).is_some());
     let has_crashed = use_view(|view| view.frame.nodes.iter().any(|node| node.role().is_none()));
     let leader = use_view(|view| {
@@ -55,13 +57,14 @@ pub(super) fn use_hinted_leader() -> Option<NodeId> {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct FirstClickProps {
+pub(super) struct HintsProps {
     pub(super) layout: Rc<Layout>,
+    pub(super) room: HintRoom,
 }
 
-/// The label stands below the leader, or above it if its column is too small. It gives way to a meter, and there to messages.
+/// The first hint stands below the leader, or above it if its column is too small. It gives way to a meter, and there to messages.
 #[component]
-pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
+pub(super) fn Hints(props: &HintsProps) -> Html {
     let store = use_store();
     let leader = use_hinted_leader();
     let idle =
@@ -72,12 +75,22 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
             texts::systems::it_crashes(),
         ];
         let free = FreePlaces {
-            below: true,
+            below: props.layout.meter_area(leader.index()),
             above: has_free_band,
         };
-        let hint = node_hint(&props.layout, leader.index(), lines, free)?;
+        let hint = node_hint(&props.room, leader, lines, free)?;
         let onclick = store.on_click(SessionCommand::ToggleNode(leader));
         Some(html! { <g class="first-click" data-testid="first-click" {onclick}>{ hint }</g> })
     });
-    html! { <g>{ label }</g> }
+    let invited = use_view(|view| {
+        let node = view.frame.node(shown_invitation(view)?.node)?;
+        (!has_meter(view, node)).then_some(node.node)
+    });
+    html! {
+        <>
+            <g>{ label }</g>
+            <InvitationLabel room={props.room.clone()} below={invited.and_then(|node| props.layout.meter_area(node.index()))} />
+            <ClickCue room={props.room.clone()} hinted={leader} />
+        </>
+    }
 }

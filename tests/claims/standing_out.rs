@@ -154,7 +154,7 @@ fn lacking_entry(view: &View, caption: &Phrase, picture: ElementRef<'_>) -> Opti
     let loud = texts(
         picture,
         match view.picture {
-            ViewKind::Logs => ".chip, .value, .deleted, [data-testid=client]",
+            ViewKind::Logs => ".chip, .value, .deletion, [data-testid=client]",
             ViewKind::Sequence => ".label",
             _ => LOUD_VALUES,
         },

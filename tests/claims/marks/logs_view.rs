@@ -176,7 +176,7 @@ fn check_fields(
         };
         ensure(is_so, || format!("its {name} is not “{shown}”"))?;
     }
-    for said in texts(row, ".deleted") {
+    for said in texts(row, ".deletion") {
         let is_so = said
             .strip_prefix("deleted ")
             .is_some_and(|value| super::status::has_deleted(value, node, rendered));

@@ -20,6 +20,7 @@ use crate::session::Store;
 use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::lectures::lecture;
+use super::marks::element::has;
 use super::{programs, tables};
 use diagram::Diagram;
 
@@ -170,11 +171,12 @@ fn diagrams_of_lessons_show_what_they_are_about() {
             for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
                 let name = format!("{}, pause {}", lesson.name, place + 1);
                 check(&store, screen, &name);
-                let html = static_html::html(&store, screen);
+                let html = Html::parse_fragment(&static_html::html(&store, screen));
                 let cut_off = requests(&store, since.events..pause.position.events)
                     .into_iter()
                     .filter(|id| {
-                        screen.name == "page" && !html.contains(&format!("data-event=\"{id}\""))
+                        screen.name == "page"
+                            && !has(html.root_element(), &format!(".label[data-event='{id}']"))
                     });
                 wrong.extend(cut_off.map(|id| format!("{name}: no label at event {id}")));
                 pictures += 1;

@@ -207,7 +207,7 @@ impl Recorder {
             EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
             _ => {}
         }
-        self.complete_gists(step);
+        self.complete_gists(trace.trigger(id));
         if confirms_query(event) {
             self.show_trigger(trace);
         }
@@ -445,12 +445,12 @@ impl Recorder {
     }
 
     /// A node may send a message before it reports the entry that the message is about.
-    fn complete_gists(&mut self, step: Step) {
+    fn complete_gists(&mut self, trigger: EventId) {
         let is_incomplete = |arrow: &Arrow| {
             matches!(arrow.content, Content::Packet(packet)
                 if arrow.gist.last_index.is_none() || packet.entries > 0 && arrow.gist.last_entry.is_none())
         };
-        let of_step = self.chart.arrows.range(step.first..);
+        let of_step = self.chart.arrows.range(trigger.0..);
         let incomplete = Vec::from_iter(
             of_step
                 .filter(|(_, arrow)| is_incomplete(arrow))
@@ -471,17 +471,17 @@ impl Recorder {
             return Some(remark);
         };
         let notes = &mut self.chart().notes;
-        let own = notes
-            .range(step.first..)
-            .rfind(|(_, note)| note.party == Party::Node(step.node));
-        match own.map(|(event, note)| (*event, &note.remark)) {
-            Some((_, Remark::Commits(entry, _))) if entry == applied => {
-                return None;
-            }
-            Some((earlier, Remark::Applies(_))) => drop(notes.remove(&earlier)),
-            _ => {}
-        }
-        Some(remark)
+        let is_own = |note: &Note| note.party == Party::Node(step.node);
+        notes
+            .extract_if(step.first.., |_, note| {
+                is_own(note) && matches!(note.remark, Remark::Applies(_))
+            })
+            .for_each(drop);
+        let mut of_step = notes.range(step.first..).map(|(_, note)| note);
+        let is_committed = of_step.any(|note| {
+            is_own(note) && matches!(&note.remark, Remark::Commits(entry, _) if entry == applied)
+        });
+        (!is_committed).then_some(remark)
     }
 
     fn act(&mut self, trace: &Trace, step: Step, id: u64, action: &Action) {

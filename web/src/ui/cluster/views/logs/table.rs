@@ -309,7 +309,7 @@ fn unusual_state(layout: &Layout, node: &NodeFrame) -> Option<String> {
 /// What a node has just deleted, or else its state, if there is room after its log.
 fn note(layout: &Layout, node: &NodeFrame, marked: &Marked) -> Option<Html> {
     let (class, word) = match marked.deleted.iter().find(|(own, _)| *own == node.node) {
-        Some((_, value)) => ("deleted", texts::status::deleted(value).text()),
+        Some((_, value)) => ("deletion", texts::status::deleted(value).text()),
         None => ("state", unusual_state(layout, node)?),
     };
     let compared = layout

@@ -44,6 +44,8 @@ pub(super) struct Excerpt {
     pub(super) phases: Phases,
     /// Whether no rule has been changed, so that a commit proves a majority.
     pub(super) keeps_rules: bool,
+    /// Whether simulated clients keep the diagram moving too fast for the labels of messages and followers to be read.
+    pub(super) is_hurried: bool,
     /// Whether the diagram ends in a long wait.
     pub(super) is_waiting: bool,
     /// The values that the text beside the diagram names.
@@ -108,6 +110,7 @@ impl Excerpt {
             scale: camera.scale,
             events: chart.settled(end.events),
             current: current.map(|point| point.first..shown.min(point.last + 1)),
+            is_hurried: view.playing && view.frame.workload.clients > 0,
             is_waiting: camera.waiting.is_some(),
             // The text is about one moment, so its values are not looked up while the run plays.
             mentions: if view.playing {

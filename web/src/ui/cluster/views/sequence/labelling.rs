@@ -8,7 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{phrase, sequence};
 use crate::ui::cluster::entry_texts::EntryId;
-use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::message::{self, Look, Shape};
 use crate::words;
 
@@ -60,13 +60,17 @@ pub(super) fn label(sheet: &Sheet<'_>, drawing: &mut Drawing, naming: Naming<'_>
     let mut candidates = Vec::from_iter(
         notes.map(|(event, note)| (rank(sheet, event, note), Candidate::Note(event, note))),
     );
-    for line in broadcasts(sheet, drawing) {
-        let rank = if line.is_current {
-            Rank::Current
-        } else {
-            Rank::Message
-        };
-        candidates.push((rank, Candidate::Message(line)));
+    if sheet.excerpt.is_hurried {
+        candidates.retain(|(rank, _)| *rank != Rank::Entry);
+    } else {
+        for line in broadcasts(sheet, drawing) {
+            let rank = if line.is_current {
+                Rank::Current
+            } else {
+                Rank::Message
+            };
+            candidates.push((rank, Candidate::Message(line)));
+        }
     }
     candidates.sort_by_key(|(rank, _)| *rank);
     candidates.truncate(MAX_LABELS);
@@ -228,7 +232,7 @@ impl Labeller<'_> {
         if self.has_label(event) || at.x > sheet.inner.start + sheet.fixed(SLANT_EM) {
             return;
         }
-        let rows = self.rows(at.y, note);
+
         for said in wording::naming(
             sheet.excerpt.voice,
             sheet.excerpt.system,
@@ -237,6 +241,7 @@ impl Labeller<'_> {
         ) {
             let figure = Figure::Words(format!("← {said}"), "earlier");
             let area = figure.area(sheet.layout);
+            let rows = self.rows(at.y, note, area.height);
             let x = sheet.inner.start + area.width / 2.0 + 1.0;
             let places = [x, x + area.width]
                 .map(|middle| Side::Near.places(middle, &rows, area.width, sheet.layout.em));
@@ -253,6 +258,19 @@ impl Labeller<'_> {
             return;
         };
 
+        // A node that appends an entry and applies it in one step does so from left to right.
+        let step = sheet
+            .chart
+            .axis
+            .last_of(event + 1)
+            .map_or(event, |point| point.first);
+        let earlier = sheet.chart.notes(step..event).rfind(|(_, other)| {
+            other.party == note.party
+                && matches!(other.remark, Remark::Appends { .. } | Remark::Commits(..))
+        });
+        if let Some((before, other)) = earlier.filter(|(before, _)| !self.has_label(*before)) {
+            self.note(before, other, None);
+        }
         for figure in self.figures(note, named) {
             let area = figure.area(sheet.layout);
             let places = self.places(event, note, &figure, at);
@@ -325,8 +343,9 @@ impl Labeller<'_> {
 
     fn places(&self, event: u64, note: &Note, figure: &Figure, at: Point) -> Vec<Point> {
         let layout = self.sheet.layout;
-        let width = figure.area(layout).width;
-        let beside = |side: Side| side.places(at.x, &self.rows(at.y, note), width, layout.em);
+        let Area { width, height, .. } = figure.area(layout);
+        let beside =
+            |side: Side| side.places(at.x, &self.rows(at.y, note, height), width, layout.em);
         match figure {
             Figure::Words(..) if matches!(note.remark, Remark::Leads(_)) => beside(Side::Right),
             Figure::Words(..) => beside(Side::Any),
@@ -349,7 +368,7 @@ impl Labeller<'_> {
             }
             // What a node does after something else in the same step stands behind that.
             Figure::Entry(_) | Figure::Value(_) => {
-                let shifts = [0.0, 0.2, -0.2, 0.4, -0.4, 0.8, 1.3];
+                let shifts = [0.0, 0.2, -0.2, 0.4, -0.4, 0.8, 1.3, 1.8];
                 shifts
                     .map(|shift| Point::new(at.x + shift * width, at.y))
                     .into()
@@ -376,7 +395,7 @@ impl Labeller<'_> {
             _ => return,
         };
         let area = figure.area(layout);
-        let away = (layout.chip() + area.height) / 2.0 + 1.0;
+        let away = layout.chip().midpoint(area.height) + 1.0;
         let rows = [entry.y - away, entry.y + away];
         let count = if layout.pitch >= TWO_ROWS_EM * layout.em {
             2
@@ -391,11 +410,11 @@ impl Labeller<'_> {
         }
     }
 
-    /// The heights at which a label can stand beside the lane at this height.
-    fn rows(&self, lane: f64, note: &Note) -> Vec<f64> {
+    /// The rows in which a label of this height can stand beside a lane.
+    fn rows(&self, lane: f64, note: &Note, height: f64) -> Vec<f64> {
         let layout = self.sheet.layout;
         let em = layout.em;
-        let away = layout.chip() / 2.0 + em * 0.6;
+        let away = layout.chip().midpoint(height) + 0.5;
         let above = lane - away;
         let below = lane + away;
         let is_last = layout.lanes.last().and_then(|last| layout.y(*last)) == Some(lane);

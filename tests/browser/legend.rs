@@ -89,6 +89,8 @@ fn the_keyboard_reaches_the_explanation_of_every_mark_on_a_small_first_screen() 
 fn the_tour_counts_its_cards_and_explains_the_other_views_with_their_legends() -> Result<()> {
     with_page("legend-views", "", |page| {
         page.leader_after(0)?;
+        // The fastest speed has no phases.
+        page.set_pace(2)?;
         pause(page)?;
         for (picture, expected) in [
             ("roles", "station transition"),

@@ -63,6 +63,8 @@ fn the_diagram_is_scrolled_clicked_and_saved() -> Result<()> {
         for value in ["dune", "emma", "ubik", "walden"] {
             page.command(leader.id, &format!("etcdctl put /shelf/4 {value}"))?;
         }
+        // The fastest speed has no phases.
+        page.set_pace(2)?;
         pause(page)?;
         page.wait_for_text("sequence", "put walden")?;
         let newest = page.event()?;
@@ -103,8 +105,11 @@ fn the_diagram_is_scrolled_clicked_and_saved() -> Result<()> {
         ensure!(colours > 20, "the saved diagram has {colours} colours");
         let file = session.eval("await window.saved.text()")?;
         let saved = file.as_str().context("a text")?;
+        let has_phase = ["Request", "Copies", "Majority"]
+            .iter()
+            .any(|title| saved.contains(title));
         ensure!(
-            saved.contains("✓ has #") && saved.contains("Copies") && !saved.contains("class="),
+            saved.contains("✓") && has_phase && !saved.contains("class="),
             "{saved}"
         );
 

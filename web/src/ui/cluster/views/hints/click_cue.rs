@@ -1,4 +1,4 @@
-//! The label that says what a click would do to the node below the pointer. It stands above the card, so that the role and the term
+//! The label that says what a click would do to the node below the pointer. It stands outside the head, so that the role and the term
 //! stay in sight.
 
 use std::cell::Cell;

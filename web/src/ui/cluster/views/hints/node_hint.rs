@@ -42,6 +42,15 @@ impl HintRoom {
             .find_map(|(own, head)| (*own == node).then_some(head))
     }
 
+    fn has_head_above(&self, head: &HeadPlace) -> bool {
+        let is_above = |other: &HeadPlace| {
+            other.area.x < head.area.right()
+                && head.area.x < other.area.right()
+                && other.area.y < head.area.y
+        };
+        self.heads.iter().any(|(_, other)| is_above(other))
+    }
+
     /// Whether an area covers the shape or the texts of a head.
     fn hides_head(&self, area: &Area) -> bool {
         let content =
@@ -92,7 +101,7 @@ pub(crate) fn node_hint(
     }
     // Two lines would cover the node.
     let words = html! { <><tspan class="what">{ lines[0] }</tspan>{ " " }{ lines[1] }</> };
-    let (area, tip) = line_above(
+    let (area, tip) = line_place(
         room,
         head,
         bold_em(lines[0]) + bold_em(lines[1]),
@@ -101,20 +110,37 @@ pub(crate) fn node_hint(
     (head.corners == Corners::Upper || !room.hides_head(&area)).then(|| one_line(area, tip, words))
 }
 
-/// Draws a few words above a node; `None` if they have no room.
+/// Draws a few words at a node; `None` if they have no room.
 pub(super) fn cue(room: &HintRoom, node: NodeId, text: &str) -> Option<Html> {
     let head = room.head(node)?;
-    let (area, tip) = line_above(room, head, bold_em(text), FONTS_PX.0.max(head.least))?;
+    let (area, tip) = line_place(room, head, bold_em(text), FONTS_PX.0.max(head.least))?;
     Some(one_line(area, tip, html! { { text } }))
 }
 
-fn line_above(
+/// The place of a label of one line, and the point of its edge that has the tip.
+fn line_place(
     room: &HintRoom,
     head: &HeadPlace,
     width_em: f64,
     font: f64,
 ) -> Option<(Area, Point)> {
-    above(room, head, (width_em + 1.0) * font, LOW_HEIGHT_EM * font)
+    let width = (width_em + 1.0) * font;
+    let height = LOW_HEIGHT_EM * font;
+    if head.corners == Corners::Upper || room.has_head_above(head) {
+        return above(room, head, width, height);
+    }
+    // A heading stands above the first of several rows.
+    let tip = Point::new(head.center.x, head.area.bottom() - OVERLAP_PX);
+    let x = head.area.x.min(room.size.width - width);
+    Some((
+        Area {
+            x,
+            y: tip.y,
+            width,
+            height,
+        },
+        tip,
+    ))
 }
 
 fn one_line(area: Area, tip: Point, words: Html) -> Html {

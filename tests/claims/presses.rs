@@ -330,6 +330,22 @@ fn a_write_a_failover_and_a_repair_are_shown_in_every_view() {
 }
 
 #[test]
+fn a_candidate_that_gives_up_collects_votes_only_until_then() {
+    let store = at_rest(SystemKind::Etcd, 7, 62);
+    store.ask_still(WhatIf::CrashMidWrite);
+    let mut findings = Findings::default();
+    let case = "seed 62";
+    let captions = press_to_outcome(&store, Scope::Caption, case, &mut findings);
+    require(
+        &["n3 collects votes", "n1 wins"],
+        &captions,
+        case,
+        &mut findings,
+    );
+    conclude("A candidate gives up", findings);
+}
+
+#[test]
 fn the_other_systems_have_the_same_steps() {
     let mut findings = Findings::default();
     for system in [SystemKind::Redis, SystemKind::ZooKeeper, SystemKind::Consul] {

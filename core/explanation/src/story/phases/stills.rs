@@ -129,6 +129,18 @@ impl PlannedStep<'_> {
         step
     }
 
+    /// When the first of some candidates gives up, or else `end`. The raft crate's candidate does so once too many voters have refused it.
+    fn end_of_candidacy(self, is_candidate: impl Fn(NodeId) -> bool, end: Micros) -> Micros {
+        let gives_up = |event: &Event| matches!(event.kind, EventKind::Node { node, event: NodeEvent::Became { .. } } if is_candidate(node));
+        let mut later = self
+            .trace
+            .since(EventId(self.phase.events))
+            .take(MAX_SEARCHED);
+        later
+            .find(|(_, event)| gives_up(event))
+            .map_or(end, |(_, event)| event.at.min(end))
+    }
+
     /// The time at which the picture shows best what the caption says; `None` if that is the beginning of the phase.
     fn best_time(self, end: Micros) -> Option<Micros> {
         use MessageKind as M;
@@ -151,27 +163,13 @@ impl PlannedStep<'_> {
             Content::Acknowledgements { leader, .. } => flights
                 .find(|it| it.kind == M::AppendResponse && it.to == *leader && it.sent_at >= *at)?
                 .at(NEARLY_PERCENT),
-            Content::Votes { candidate, .. } => flights
-                .find(|it| it.kind == M::VoteResponse && it.to == *candidate)?
-                .at(NEARLY_PERCENT),
+            Content::Votes { candidate, .. } => {
+                let vote = flights.find(|it| it.kind == M::VoteResponse && it.to == *candidate)?;
+                vote.at(NEARLY_PERCENT)
+                    .min(self.end_of_candidacy(|node| node == *candidate, end) - 1)
+            }
             Content::Split(ballots) => {
-                // The raft crate's candidate gives up once too many voters have refused it.
-                let gives_up = |event: &&Event| {
-                    ballots.granted.contains_key(&event.node())
-                        && matches!(
-                            event.kind,
-                            EventKind::Node {
-                                event: NodeEvent::Became { .. },
-                                ..
-                            }
-                        )
-                };
-                let mut later = self
-                    .trace
-                    .since(EventId(self.phase.events))
-                    .take(MAX_SEARCHED)
-                    .map(|(_, event)| event);
-                let over = later.find(gives_up).map_or(end, |event| event.at.min(end));
+                let over = self.end_of_candidacy(|node| ballots.granted.contains_key(&node), end);
                 flights
                     .take_while(|it| it.arrives_at < over)
                     .filter(|it| it.kind == M::VoteResponse)

@@ -49,6 +49,12 @@ impl Still {
             Stage::Candidate => matches!(packet.kind, M::VoteRequest | M::PreVoteRequest),
             Stage::Votes => packet.kind.is_vote() && self.named.contains(&packet.to),
             Stage::Winner => false,
+            // The leader's next commit index would crowd out the message that the follower has just checked.
+            Stage::Repair
+                if clock.frame.news(packet) == Some(News::Commit) && packet.entries == 0 =>
+            {
+                false
+            }
             Stage::Incident if self.system.is_heartbeat(packet) => false,
             // A refusal from an earlier moment would seem to answer what has happened now.
             _ => !packet.reject || flight.sent_at == clock.now,
